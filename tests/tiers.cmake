@@ -50,6 +50,7 @@ halab_exclude_from_quick_tier(extended
     convert.kept_faults convert.placement deploy.command_line deploy.saved_files drill.drill drill.drill_command
     explain.random_faults explain.surprises export.export_again export.export_command export.export_losses
     export.export_practice export.export_releases export.export_runbook export.exports files.many_keys host.https
+    export.own_design
     host.tls host.web_config lab.advice lab.again lab.clusters lab.held_alerts lab.journal lab.lab_bundle lab.lab_files
     lab.labs lab.like_originals lab.notification_kinds lab.readable lab.still_true lab.think_first lint.apart
     lint.scraps observe.twin pairing.properties pairing.rollout_run pairing.verdict

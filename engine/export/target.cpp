@@ -5,6 +5,7 @@
 #include "base/text.h"
 #include "deploy/secrets.h"
 #include "deploy/sources/source.h"
+#include "export/configuration/sample_jobs.h"
 #include "export/documents/markdown.h"
 #include "export/documents/promtool_features.h"
 #include "export/documents/route_examples.h"
@@ -190,6 +191,20 @@ void reportOmittedServices(const deploy::Deployment& input, const ExportPlan& pl
             "and give them the servers' new addresses.");
 }
 
+void reportOmittedSamples(const SampleTargets& samples, ExportResult& out)
+{
+    if (samples.addresses.empty()) {
+        out.unusedOptions.push_back(
+            {UnusedOption::Option::NoSampleJobs, I18n::tr("No job scrapes a target that exists only in the lab.")});
+        return;
+    }
+    out.omissionNotes.push_back(
+        "The targets that exist only in the lab, as you asked: " + joined(samples.addresses, ", ", markdownCode) + "." +
+        (samples.wholeJobs.empty() ? ""
+                                   : " These jobs had no others, and are left out too: " +
+                    joined(samples.wholeJobs, ", ", markdownCode) + "."));
+}
+
 /// Returns the texts of the servers' files.
 std::vector<std::string> plannedTexts(const ExportPlan& plan)
 {
@@ -263,6 +278,9 @@ Result<ExportResult> exportDeployment(
     auto resolved = withoutOperator(deployment);
     HALAB_TRY(resolved);
     deploy::Deployment& source = *resolved;
+    const SampleTargets omittedSamples = options.keepsSampleJobs ? SampleTargets() : findSampleTargets(source);
+    if (!omittedSamples.addresses.empty())
+        HALAB_TRY(removeSampleTargets(source, omittedSamples));
     auto redactor = deploy::makeRedactor(source,
         {.scope = redact::RedactionScope::Recognized,
             .comments = redact::CommentHandling::Redact,
@@ -286,6 +304,8 @@ Result<ExportResult> exportDeployment(
     out.suspectedSecrets = findSuspectedSecrets(*plan, out.files);
     addUnreachableAddresses(*plan, out.missingValues, out.trialPlan);
     out.unusedOptions = findUnusedOptions(source, *plan);
+    if (!options.keepsSampleJobs)
+        reportOmittedSamples(omittedSamples, out);
     for (const GivenSecret& secret : plan->givenSecrets)
         out.files.push_back({.path = secret.path, .lines = deploy::linesOf(secret.url)});
     addGeneratedFile(out, ".gitignore", "# Keeps passwords and keys out of git.\nsecrets/\n");
@@ -302,7 +322,8 @@ Result<ExportResult> exportDeployment(
     const AlertingSetup before(source, plan->heartbeatAlert);
     const AlertingSetup after(*exported, plan->heartbeatAlert, plan->prometheus.release);
     out.alertVerdicts = judgeAlerts(before, after, *plan,
-        findSeriesSources(source, *exported, *plan, out.missingValues), out.trialPlan.unreachableReceivers);
+        findSeriesSources(source, *exported, *plan, out.missingValues, omittedSamples),
+        out.trialPlan.unreachableReceivers);
     out.alertVerdicts.losesChartAlerts = !plan->platform.isForChart() && hasChartAlerts(source);
     std::ranges::move(findRulesRefusedByPromtool(*plan, after), std::back_inserter(out.newErrors));
     out.notifiesNobody = notifiesNobody(*plan, *exported, after);

@@ -41,6 +41,7 @@ struct ExportOptions {
     ReleaseChoice releases = {};
     bool needsDebian12 = false; ///< The user asks for Debian 12, even if the input or an existing export needs 13.
     ReleaseChoice existingReleases = {}; ///< Those of the export that this one replaces. It is not downgraded unasked.
+    bool keepsSampleJobs = true; ///< If false, the targets that exist only in the lab are not scraped.
 };
 
 /// Returns an error unless `address` is an IPv4 or IPv6 address. The message does not repeat the value.
@@ -67,7 +68,7 @@ std::string summarizeChanges(const ExportedFile& file);
 
 /// An option that changes nothing in the export.
 struct UnusedOption {
-    enum class Option { NotificationUrl, HeartbeatUrl, KeepLabTimings };
+    enum class Option { NotificationUrl, HeartbeatUrl, KeepLabTimings, NoSampleJobs };
 
     Option option = Option::NotificationUrl;
     std::string reason; ///< A translated sentence.

@@ -9,14 +9,17 @@
 
 namespace halab::pairing {
 
-Result<DesignPatch> makeDesignPatch(
-    const deploy::DeploymentInput& input, lab::ClusterDesign design, const std::string& folder)
+namespace {
+
+/// Returns the patch for the servers of `input`, and sets `options` to the replicas that `design` adds to them.
+Result<convert::DeploymentPatch> splitOffReplicas(
+    const deploy::DeploymentInput& input, lab::ClusterDesign design, PairOptions& options)
 {
     const auto selected = convert::selectDeployment(input);
     HALAB_TRY(selected);
     const auto opened = convert::makeNodesWithoutRejectedSettings(selected->deployment);
     HALAB_TRY(opened);
-    PairOptions options{.folder = folder, .kinds = {}};
+    options.kinds.clear();
     std::vector<std::string> omissions;
     const auto addressOf = [site = design.site](const lab::NodeSpec& node) {
         const lab::MachineSpec* machine = site.machine(node.machine);
@@ -38,15 +41,33 @@ Result<DesignPatch> makeDesignPatch(
         else if (node.machine != first->machine)
             options.machines = {addressOf(*first), addressOf(node)};
     }
-    if (!options.machines.empty() && (options.kinds.size() < 2 || !validateOptions(options))) {
-        options.machines.clear();
-        omissions.push_back(
-            I18n::tr("A second machine needs both servers and two addresses. “Make it a pair” asks for them."));
-    }
-    auto edits = convert::makeDeploymentPatch(input, design);
+    auto out = convert::makeDeploymentPatch(input, design);
+    HALAB_TRY(out);
+    out->omissions.insert(out->omissions.end(), omissions.begin(), omissions.end());
+    return out;
+}
+
+} // namespace
+
+Result<convert::DeploymentPatch> makePatchWithoutReplicas(
+    const deploy::DeploymentInput& input, lab::ClusterDesign design)
+{
+    PairOptions replicas;
+    return splitOffReplicas(input, std::move(design), replicas);
+}
+
+Result<DesignPatch> makeDesignPatch(
+    const deploy::DeploymentInput& input, lab::ClusterDesign design, const std::string& folder)
+{
+    PairOptions options{.folder = folder};
+    auto edits = splitOffReplicas(input, std::move(design), options);
     HALAB_TRY(edits);
     DesignPatch out{std::move(*edits)};
-    out.omissions.insert(out.omissions.end(), omissions.begin(), omissions.end());
+    if (!options.machines.empty() && (options.kinds.size() < 2 || !validateOptions(options))) {
+        options.machines.clear();
+        out.omissions.push_back(
+            I18n::tr("A second machine needs both servers and two addresses. “Make it a pair” asks for them."));
+    }
     if (options.kinds.empty())
         return out;
     auto texts = out.files;

@@ -16,4 +16,8 @@ struct DesignPatch : convert::DeploymentPatch {
 Result<DesignPatch> makeDesignPatch(
     const deploy::DeploymentInput& input, lab::ClusterDesign design, const std::string& folder = {});
 
+/// Like makeDesignPatch(), but only with the edits of the servers that `input` has. The caller makes the pair.
+Result<convert::DeploymentPatch> makePatchWithoutReplicas(
+    const deploy::DeploymentInput& input, lab::ClusterDesign design);
+
 } // namespace halab::pairing

@@ -13858,6 +13858,21 @@ hochverfügbar</translation>
         <source>Let the first Prometheus use its old files, so that it no longer watches the second servers.</source>
         <translation>Lass den ersten Prometheus seine alten Dateien nutzen, damit er die zweiten Server nicht mehr überwacht.</translation>
     </message>
+    <message numerus="yes">
+        <source>Fill in %n value|Fill in %n values</source>
+        <translation>
+            <numerusform>%n Wert eintragen</numerusform>
+            <numerusform>%n Werte eintragen</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The export leaves out the sample job %1.</source>
+        <translation>Der Export lässt den Beispiel-Job %1 weg.</translation>
+    </message>
+    <message>
+        <source>No job scrapes a target that exists only in the lab.</source>
+        <translation>Kein Job scrapt ein Target, das es nur im Lab gibt.</translation>
+    </message>
 </context>
 <context>
     <name>InspectorPages</name>
@@ -16372,10 +16387,6 @@ HA Lab hat keine Schrift, die sie drucken kann. Ein Bericht als Webseite behält
         <translation>Die Konfigurationsdateien dieses Labs, angepasst an echte Server.</translation>
     </message>
     <message>
-        <source>Answer the questions on the left, check the files and save them.</source>
-        <translation>Beantworte links die Fragen, prüfe die Dateien und speichere sie.</translation>
-    </message>
-    <message>
         <source>The lab is paused.</source>
         <translation>Das Lab ist angehalten.</translation>
     </message>
@@ -16446,6 +16457,10 @@ HA Lab hat keine Schrift, die sie drucken kann. Ein Bericht als Webseite behält
     <message>
         <source>&lt;table cellspacing=6&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Tab, Shift+Tab&lt;/b&gt;&lt;/td&gt;&lt;td&gt;next or previous control&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;F1, Shift+F1&lt;/b&gt;&lt;/td&gt;&lt;td&gt;say where you are; show this list&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;F6, Shift+F6&lt;/b&gt;&lt;/td&gt;&lt;td&gt;next or previous pane&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;F7&lt;/b&gt;&lt;/td&gt;&lt;td&gt;in an exercise: show or hide the details&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Arrows&lt;/b&gt;&lt;/td&gt;&lt;td&gt;in the picture: select a node; in tabs: change the page&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;M&lt;/b&gt; or the menu key&lt;/td&gt;&lt;td&gt;actions for the node: stop, kill, pause, start&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;L, G&lt;/b&gt;&lt;/td&gt;&lt;td&gt;in the picture: select the node&apos;s next link; the next machine or zone&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;+ − 0&lt;/b&gt;&lt;/td&gt;&lt;td&gt;in the picture: zoom in, zoom out, fit&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Delete&lt;/b&gt;&lt;/td&gt;&lt;td&gt;stop the node; in your own cluster: remove the node or link&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Esc&lt;/b&gt;&lt;/td&gt;&lt;td&gt;in the picture: deselect the node&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+L&lt;/b&gt;&lt;/td&gt;&lt;td&gt;picture or table&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+1 to 5&lt;/b&gt;&lt;/td&gt;&lt;td&gt;picture, node, sequence, events, runs&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Shift+E&lt;/b&gt;&lt;/td&gt;&lt;td&gt;query a Prometheus&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl and + − 0&lt;/b&gt;&lt;/td&gt;&lt;td&gt;larger, smaller, normal text&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;F9&lt;/b&gt; or Ctrl+E&lt;/td&gt;&lt;td&gt;solve this step&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Space&lt;/b&gt;&lt;/td&gt;&lt;td&gt;pause or continue&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Alt+End&lt;/b&gt;&lt;/td&gt;&lt;td&gt;return from the past to live&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+G&lt;/b&gt;&lt;/td&gt;&lt;td&gt;in the past of a simulated lab: continue from here&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+.&lt;/b&gt;&lt;/td&gt;&lt;td&gt;run to the next event and pause there&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Shift+N, D, K&lt;/b&gt;&lt;/td&gt;&lt;td&gt;run until a notification is sent, an Alertmanager decides, or a check passes or fails&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Shift+A&lt;/b&gt;&lt;/td&gt;&lt;td&gt;replay the last packet slowly&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+R&lt;/b&gt;&lt;/td&gt;&lt;td&gt;start over&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+F&lt;/b&gt;&lt;/td&gt;&lt;td&gt;search the exercises; in a lab: filter the events&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Alt+Left, Alt+Right&lt;/b&gt;&lt;/td&gt;&lt;td&gt;go back; open the next exercise&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+N, Ctrl+O&lt;/b&gt;&lt;/td&gt;&lt;td&gt;your own cluster: build one; open its files&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Insert, F8, Ctrl+Shift+F&lt;/b&gt;&lt;/td&gt;&lt;td&gt;in your own cluster: add a node, go to the next finding, fire an alert&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;C, F2, Ctrl+C, Ctrl+V, Ctrl+Z&lt;/b&gt;&lt;/td&gt;&lt;td&gt;in your own cluster: add a link, rename, copy, paste a replica, undo&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;X, Ctrl+A&lt;/b&gt;&lt;/td&gt;&lt;td&gt;in your own cluster: select another card, select all cards&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+S&lt;/b&gt;&lt;/td&gt;&lt;td&gt;save your own cluster as a lab folder&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;F5&lt;/b&gt;&lt;/td&gt;&lt;td&gt;present the lab on a projector; Space or a clicker continues, N shows the notes&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+T&lt;/b&gt;&lt;/td&gt;&lt;td&gt;light or dark&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+D&lt;/b&gt;&lt;/td&gt;&lt;td&gt;drill the cluster: try each failure&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Shift+S&lt;/b&gt;&lt;/td&gt;&lt;td&gt;export the lab for real servers&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Alt+S, Ctrl+Alt+O&lt;/b&gt;&lt;/td&gt;&lt;td&gt;save a recording of the run; open a recording&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Alt+R&lt;/b&gt;&lt;/td&gt;&lt;td&gt;save a report of the run&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Shift+O&lt;/b&gt;&lt;/td&gt;&lt;td&gt;open a folder with configuration files or a lab&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Shift+W&lt;/b&gt;&lt;/td&gt;&lt;td&gt;explain why notifications were sent or not&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Shift+L&lt;/b&gt;&lt;/td&gt;&lt;td&gt;explain notifications from the logs of your own Alertmanagers&lt;/td&gt;&lt;/tr&gt;&lt;/table&gt;</source>
         <translation>&lt;table cellspacing=6&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Tab, Umschalt+Tab&lt;/b&gt;&lt;/td&gt;&lt;td&gt;nächstes oder voriges Element&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;F1, Umschalt+F1&lt;/b&gt;&lt;/td&gt;&lt;td&gt;sagen, wo du bist; diese Liste zeigen&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;F6, Umschalt+F6&lt;/b&gt;&lt;/td&gt;&lt;td&gt;nächster oder voriger Bereich&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;F7&lt;/b&gt;&lt;/td&gt;&lt;td&gt;in einer Übung: Details ein- oder ausblenden&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Pfeile&lt;/b&gt;&lt;/td&gt;&lt;td&gt;im Bild: Knoten wählen; in Reitern: Seite wechseln&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;M&lt;/b&gt; oder die Menütaste&lt;/td&gt;&lt;td&gt;Aktionen für den Knoten: stoppen, abschießen, anhalten, starten&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;L, G&lt;/b&gt;&lt;/td&gt;&lt;td&gt;im Bild: die nächste Verbindung des Knotens wählen; die nächste Maschine oder Zone&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;+ − 0&lt;/b&gt;&lt;/td&gt;&lt;td&gt;im Bild: vergrößern, verkleinern, einpassen&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Entf&lt;/b&gt;&lt;/td&gt;&lt;td&gt;den Knoten stoppen; im eigenen Cluster: Knoten oder Verbindung entfernen&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Esc&lt;/b&gt;&lt;/td&gt;&lt;td&gt;im Bild: die Auswahl des Knotens aufheben&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Strg+L&lt;/b&gt;&lt;/td&gt;&lt;td&gt;Bild oder Tabelle&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Strg+1 bis 5&lt;/b&gt;&lt;/td&gt;&lt;td&gt;Bild, Knoten, Ablauf, Ereignisse, Läufe&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Strg+Umschalt+E&lt;/b&gt;&lt;/td&gt;&lt;td&gt;einen Prometheus abfragen&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Strg und + − 0&lt;/b&gt;&lt;/td&gt;&lt;td&gt;größerer, kleinerer, normaler Text&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;F9&lt;/b&gt; oder Strg+E&lt;/td&gt;&lt;td&gt;diesen Schritt lösen&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Strg+Leertaste&lt;/b&gt;&lt;/td&gt;&lt;td&gt;anhalten oder fortsetzen&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Alt+Ende&lt;/b&gt;&lt;/td&gt;&lt;td&gt;aus der Vergangenheit zurück zu live&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Strg+G&lt;/b&gt;&lt;/td&gt;&lt;td&gt;in der Vergangenheit eines simulierten Labs: von hier weitermachen&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Strg+.&lt;/b&gt;&lt;/td&gt;&lt;td&gt;bis zum nächsten Ereignis laufen und dort anhalten&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Strg+Umschalt+N, D, K&lt;/b&gt;&lt;/td&gt;&lt;td&gt;laufen, bis eine Benachrichtigung gesendet wird, ein Alertmanager entscheidet oder eine Prüfung feststeht&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Strg+Umschalt+A&lt;/b&gt;&lt;/td&gt;&lt;td&gt;das letzte Paket noch einmal langsam zeigen&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Strg+R&lt;/b&gt;&lt;/td&gt;&lt;td&gt;von vorn beginnen&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Strg+F&lt;/b&gt;&lt;/td&gt;&lt;td&gt;die Übungen durchsuchen; in einem Lab: die Ereignisse filtern&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Alt+Links, Alt+Rechts&lt;/b&gt;&lt;/td&gt;&lt;td&gt;zurück; die nächste Übung öffnen&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Strg+N, Strg+O&lt;/b&gt;&lt;/td&gt;&lt;td&gt;eigener Cluster: einen bauen; seine Dateien öffnen&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Einfg, F8, Strg+Umschalt+F&lt;/b&gt;&lt;/td&gt;&lt;td&gt;im eigenen Cluster: Knoten hinzufügen, zum nächsten Befund, Alarm auslösen&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;C, F2, Strg+C, Strg+V, Strg+Z&lt;/b&gt;&lt;/td&gt;&lt;td&gt;im eigenen Cluster: Verbindung hinzufügen, umbenennen, kopieren, Replikat einfügen, rückgängig&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;X, Strg+A&lt;/b&gt;&lt;/td&gt;&lt;td&gt;im eigenen Cluster: eine weitere Karte auswählen, alle Karten auswählen&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Strg+S&lt;/b&gt;&lt;/td&gt;&lt;td&gt;den eigenen Cluster als Lab-Ordner speichern&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;F5&lt;/b&gt;&lt;/td&gt;&lt;td&gt;das Lab auf einem Projektor zeigen; Leertaste oder Presenter macht weiter, N zeigt die Notizen&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Strg+T&lt;/b&gt;&lt;/td&gt;&lt;td&gt;hell oder dunkel&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Strg+D&lt;/b&gt;&lt;/td&gt;&lt;td&gt;Ausfalltest des Clusters: jeden Ausfall durchspielen&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Strg+Umschalt+S&lt;/b&gt;&lt;/td&gt;&lt;td&gt;das Lab für echte Server exportieren&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Strg+Alt+S, Strg+Alt+O&lt;/b&gt;&lt;/td&gt;&lt;td&gt;eine Aufzeichnung des Laufs speichern; eine Aufzeichnung öffnen&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Strg+Alt+R&lt;/b&gt;&lt;/td&gt;&lt;td&gt;einen Bericht über den Lauf speichern&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Strg+Umschalt+O&lt;/b&gt;&lt;/td&gt;&lt;td&gt;einen Ordner mit Konfigurationsdateien oder einem Lab öffnen&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Strg+Umschalt+W&lt;/b&gt;&lt;/td&gt;&lt;td&gt;erklären, warum Benachrichtigungen kamen oder ausblieben&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Strg+Umschalt+L&lt;/b&gt;&lt;/td&gt;&lt;td&gt;Benachrichtigungen aus den Logs deiner eigenen Alertmanager erklären&lt;/td&gt;&lt;/tr&gt;&lt;/table&gt;</translation>
+    </message>
+    <message>
+        <source>Answer the questions, save the files, and follow the overview.</source>
+        <translation>Beantworte die Fragen, speichere die Dateien und folge der Übersicht.</translation>
     </message>
 </context>
 <context>
@@ -17387,6 +17402,13 @@ Klick blendet diese Zeitreihe aus. Strg+Klick zeigt nur diese.</translation>
     <message>
         <source>Copy the command</source>
         <translation>Befehl kopieren</translation>
+    </message>
+</context>
+<context>
+    <name>halab::app::CommandRow</name>
+    <message>
+        <source>Copy</source>
+        <translation>Kopieren</translation>
     </message>
 </context>
 <context>
@@ -18542,14 +18564,33 @@ Zieh dann vom Punkt an einem Prometheus zu einem Alertmanager.</translation>
     </message>
 </context>
 <context>
+    <name>halab::app::ExportOverview</name>
+    <message>
+        <source>Overview of the export</source>
+        <translation>Übersicht des Exports</translation>
+    </message>
+    <message>
+        <source>Install</source>
+        <translation>Installieren</translation>
+    </message>
+    <message>
+        <source>Verify, one step at a time</source>
+        <translation>Prüfen, Schritt für Schritt</translation>
+    </message>
+    <message>
+        <source>Save the files, and run the commands in their folder. You need:</source>
+        <translation>Speichere die Dateien und führe die Befehle in ihrem Ordner aus. Du brauchst:</translation>
+    </message>
+    <message>
+        <source>Run the commands in %1. You need:</source>
+        <translation>Führe die Befehle in %1 aus. Du brauchst:</translation>
+    </message>
+</context>
+<context>
     <name>halab::app::ExportPage</name>
     <message>
         <source>Save %1 files…</source>
         <translation>%1 Dateien speichern…</translation>
-    </message>
-    <message>
-        <source>%1 files will be written</source>
-        <translation>%1 Dateien werden geschrieben</translation>
     </message>
     <message>
         <source>Saved. Open the folder</source>
@@ -18644,16 +18685,28 @@ Zieh dann vom Punkt an einem Prometheus zu einem Alertmanager.</translation>
         <translation>Ohne sie speichern</translation>
     </message>
     <message>
-        <source>Install and verify</source>
-        <translation>Installieren und prüfen</translation>
-    </message>
-    <message>
         <source>%1 already contains an export. HA Lab replaces its own files. Your edits are kept or backed up.</source>
         <translation>%1 enthält schon einen Export. HA Lab ersetzt seine eigenen Dateien. Deine Änderungen bleiben oder werden gesichert.</translation>
     </message>
     <message>
         <source>The export in %1 has a newer release, with which alerts are lost. Choose a release, or save again.</source>
         <translation>Der Export in %1 hat eine neuere Version, mit der Alarme verloren gehen. Wähle eine Version, oder speichere noch einmal.</translation>
+    </message>
+    <message>
+        <source>Generating the files…</source>
+        <translation>Die Dateien werden erzeugt…</translation>
+    </message>
+    <message>
+        <source>The files were not saved, because you changed a setting meanwhile. Save them again.</source>
+        <translation>Die Dateien wurden nicht gespeichert, weil du inzwischen eine Einstellung geändert hast. Speichere sie noch einmal.</translation>
+    </message>
+    <message>
+        <source>Next: correct the setting that is marked red.</source>
+        <translation>Als Nächstes: Korrigiere die rot markierte Einstellung.</translation>
+    </message>
+    <message>
+        <source>Overview</source>
+        <translation>Übersicht</translation>
     </message>
 </context>
 <context>
@@ -18758,12 +18811,24 @@ Zieh dann vom Punkt an einem Prometheus zu einem Alertmanager.</translation>
         <source>Enter a release, or recommended. By default, the export keeps the release in your files.</source>
         <translation>Gib eine Version oder recommended ein. Sonst behält der Export die Version aus deinen Dateien.</translation>
     </message>
+    <message>
+        <source>Leave out the lab&apos;s sample job</source>
+        <translation>Beispiel-Job des Labs weglassen</translation>
+    </message>
+    <message>
+        <source>These targets exist only in the lab: %1</source>
+        <translation>Diese Targets gibt es nur im Lab: %1</translation>
+    </message>
 </context>
 <context>
     <name>halab::app::ExportSummaryView</name>
     <message>
         <source>Summary of the export</source>
         <translation>Zusammenfassung des Exports</translation>
+    </message>
+    <message>
+        <source>HA Lab is trying these files in a simulation…</source>
+        <translation>HA Lab probiert diese Dateien in einer Simulation aus…</translation>
     </message>
 </context>
 <context>
@@ -20890,6 +20955,45 @@ Firing: Alarme, die in Prometheus gerade firing sind.</translation>
     </message>
 </context>
 <context>
+    <name>halab::app::MissingValueList</name>
+    <message>
+        <source>README.md lists all of them.</source>
+        <translation>README.md nennt sie alle.</translation>
+    </message>
+    <message>
+        <source>%1 has the example address %2.</source>
+        <translation>%1 hat die Beispieladresse %2.</translation>
+    </message>
+    <message>
+        <source>Enter its address</source>
+        <translation>Adresse eingeben</translation>
+    </message>
+    <message>
+        <source>Notifications go to %1, which exists only in the lab.</source>
+        <translation>Benachrichtigungen gehen an %1, das es nur im Lab gibt.</translation>
+    </message>
+    <message>
+        <source>Enter a URL</source>
+        <translation>URL eingeben</translation>
+    </message>
+    <message>
+        <source>The heartbeat goes to %1, which exists only in the lab.</source>
+        <translation>Der Heartbeat geht an %1, das es nur im Lab gibt.</translation>
+    </message>
+    <message>
+        <source>%1 is a sample target, which exists only in the lab. Leave it out, or replace it after saving.</source>
+        <translation>%1 ist ein Beispiel-Target, das es nur im Lab gibt. Lass es weg oder ersetze es nach dem Speichern.</translation>
+    </message>
+    <message>
+        <source>Leave it out</source>
+        <translation>Weglassen</translation>
+    </message>
+    <message>
+        <source>Show the line</source>
+        <translation>Zeile zeigen</translation>
+    </message>
+</context>
+<context>
     <name>halab::app::MomentModel</name>
     <message>
         <source>observed</source>
@@ -21655,6 +21759,14 @@ Firing: Alarme, die in Prometheus gerade firing sind.</translation>
     <message>
         <source>Add only a second Alertmanager</source>
         <translation>Nur einen zweiten Alertmanager hinzufügen</translation>
+    </message>
+    <message>
+        <source>Your edits in the window, because of this error: %1</source>
+        <translation>Deine Änderungen im Fenster, wegen dieses Fehlers: %1</translation>
+    </message>
+    <message>
+        <source>Not in the patch:</source>
+        <translation>Nicht im Patch:</translation>
     </message>
 </context>
 <context>
@@ -24285,14 +24397,6 @@ Klicke, um die Verbindung zu trennen, wiederherzustellen oder zu verlangsamen</t
 </context>
 <context>
     <name>halab::app::VerificationList</name>
-    <message>
-        <source>Copy all</source>
-        <translation>Alle kopieren</translation>
-    </message>
-    <message>
-        <source>Install and verify</source>
-        <translation>Installieren und prüfen</translation>
-    </message>
     <message>
         <source>On %1</source>
         <translation>Auf %1</translation>

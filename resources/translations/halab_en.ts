@@ -490,6 +490,13 @@
             <numerusform>You have solved %n causes, %1 without a hint.</numerusform>
         </translation>
     </message>
+    <message numerus="yes">
+        <source>Fill in %n value|Fill in %n values</source>
+        <translation>
+            <numerusform>Fill in %n value</numerusform>
+            <numerusform>Fill in %n values</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>halab::app::Announcer</name>

@@ -13858,6 +13858,21 @@ en haute disponibilité</translation>
         <source>Let the first Prometheus use its old files, so that it no longer watches the second servers.</source>
         <translation>Faites reprendre au premier Prometheus ses anciens fichiers, pour qu&apos;il ne surveille plus les seconds serveurs.</translation>
     </message>
+    <message numerus="yes">
+        <source>Fill in %n value|Fill in %n values</source>
+        <translation>
+            <numerusform>Renseigner %n valeur</numerusform>
+            <numerusform>Renseigner %n valeurs</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The export leaves out the sample job %1.</source>
+        <translation>L&apos;export omet le job d&apos;exemple %1.</translation>
+    </message>
+    <message>
+        <source>No job scrapes a target that exists only in the lab.</source>
+        <translation>Aucun job ne collecte de cible qui n&apos;existe que dans le lab.</translation>
+    </message>
 </context>
 <context>
     <name>InspectorPages</name>
@@ -16372,10 +16387,6 @@ HA Lab n&apos;a pas de police capable de les imprimer. Un rapport sous forme de 
         <translation>Les fichiers de configuration de ce lab, adaptés à de vrais serveurs.</translation>
     </message>
     <message>
-        <source>Answer the questions on the left, check the files and save them.</source>
-        <translation>Répondez aux questions à gauche, vérifiez les fichiers et enregistrez-les.</translation>
-    </message>
-    <message>
         <source>The lab is paused.</source>
         <translation>Le lab est suspendu.</translation>
     </message>
@@ -16446,6 +16457,10 @@ HA Lab n&apos;a pas de police capable de les imprimer. Un rapport sous forme de 
     <message>
         <source>&lt;table cellspacing=6&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Tab, Shift+Tab&lt;/b&gt;&lt;/td&gt;&lt;td&gt;next or previous control&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;F1, Shift+F1&lt;/b&gt;&lt;/td&gt;&lt;td&gt;say where you are; show this list&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;F6, Shift+F6&lt;/b&gt;&lt;/td&gt;&lt;td&gt;next or previous pane&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;F7&lt;/b&gt;&lt;/td&gt;&lt;td&gt;in an exercise: show or hide the details&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Arrows&lt;/b&gt;&lt;/td&gt;&lt;td&gt;in the picture: select a node; in tabs: change the page&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;M&lt;/b&gt; or the menu key&lt;/td&gt;&lt;td&gt;actions for the node: stop, kill, pause, start&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;L, G&lt;/b&gt;&lt;/td&gt;&lt;td&gt;in the picture: select the node&apos;s next link; the next machine or zone&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;+ − 0&lt;/b&gt;&lt;/td&gt;&lt;td&gt;in the picture: zoom in, zoom out, fit&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Delete&lt;/b&gt;&lt;/td&gt;&lt;td&gt;stop the node; in your own cluster: remove the node or link&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Esc&lt;/b&gt;&lt;/td&gt;&lt;td&gt;in the picture: deselect the node&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+L&lt;/b&gt;&lt;/td&gt;&lt;td&gt;picture or table&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+1 to 5&lt;/b&gt;&lt;/td&gt;&lt;td&gt;picture, node, sequence, events, runs&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Shift+E&lt;/b&gt;&lt;/td&gt;&lt;td&gt;query a Prometheus&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl and + − 0&lt;/b&gt;&lt;/td&gt;&lt;td&gt;larger, smaller, normal text&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;F9&lt;/b&gt; or Ctrl+E&lt;/td&gt;&lt;td&gt;solve this step&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Space&lt;/b&gt;&lt;/td&gt;&lt;td&gt;pause or continue&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Alt+End&lt;/b&gt;&lt;/td&gt;&lt;td&gt;return from the past to live&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+G&lt;/b&gt;&lt;/td&gt;&lt;td&gt;in the past of a simulated lab: continue from here&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+.&lt;/b&gt;&lt;/td&gt;&lt;td&gt;run to the next event and pause there&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Shift+N, D, K&lt;/b&gt;&lt;/td&gt;&lt;td&gt;run until a notification is sent, an Alertmanager decides, or a check passes or fails&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Shift+A&lt;/b&gt;&lt;/td&gt;&lt;td&gt;replay the last packet slowly&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+R&lt;/b&gt;&lt;/td&gt;&lt;td&gt;start over&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+F&lt;/b&gt;&lt;/td&gt;&lt;td&gt;search the exercises; in a lab: filter the events&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Alt+Left, Alt+Right&lt;/b&gt;&lt;/td&gt;&lt;td&gt;go back; open the next exercise&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+N, Ctrl+O&lt;/b&gt;&lt;/td&gt;&lt;td&gt;your own cluster: build one; open its files&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Insert, F8, Ctrl+Shift+F&lt;/b&gt;&lt;/td&gt;&lt;td&gt;in your own cluster: add a node, go to the next finding, fire an alert&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;C, F2, Ctrl+C, Ctrl+V, Ctrl+Z&lt;/b&gt;&lt;/td&gt;&lt;td&gt;in your own cluster: add a link, rename, copy, paste a replica, undo&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;X, Ctrl+A&lt;/b&gt;&lt;/td&gt;&lt;td&gt;in your own cluster: select another card, select all cards&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+S&lt;/b&gt;&lt;/td&gt;&lt;td&gt;save your own cluster as a lab folder&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;F5&lt;/b&gt;&lt;/td&gt;&lt;td&gt;present the lab on a projector; Space or a clicker continues, N shows the notes&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+T&lt;/b&gt;&lt;/td&gt;&lt;td&gt;light or dark&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+D&lt;/b&gt;&lt;/td&gt;&lt;td&gt;drill the cluster: try each failure&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Shift+S&lt;/b&gt;&lt;/td&gt;&lt;td&gt;export the lab for real servers&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Alt+S, Ctrl+Alt+O&lt;/b&gt;&lt;/td&gt;&lt;td&gt;save a recording of the run; open a recording&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Alt+R&lt;/b&gt;&lt;/td&gt;&lt;td&gt;save a report of the run&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Shift+O&lt;/b&gt;&lt;/td&gt;&lt;td&gt;open a folder with configuration files or a lab&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Shift+W&lt;/b&gt;&lt;/td&gt;&lt;td&gt;explain why notifications were sent or not&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Shift+L&lt;/b&gt;&lt;/td&gt;&lt;td&gt;explain notifications from the logs of your own Alertmanagers&lt;/td&gt;&lt;/tr&gt;&lt;/table&gt;</source>
         <translation>&lt;table cellspacing=6&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Tab, Maj+Tab&lt;/b&gt;&lt;/td&gt;&lt;td&gt;élément suivant ou précédent&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;F1, Maj+F1&lt;/b&gt;&lt;/td&gt;&lt;td&gt;dire où vous êtes ; afficher cette liste&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;F6, Maj+F6&lt;/b&gt;&lt;/td&gt;&lt;td&gt;volet suivant ou précédent&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;F7&lt;/b&gt;&lt;/td&gt;&lt;td&gt;dans un exercice : afficher ou masquer les détails&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Flèches&lt;/b&gt;&lt;/td&gt;&lt;td&gt;dans l&apos;image : choisir un nœud ; dans les onglets : changer de page&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;M&lt;/b&gt; ou la touche Menu&lt;/td&gt;&lt;td&gt;actions sur le nœud : arrêter, tuer, suspendre, démarrer&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;L, G&lt;/b&gt;&lt;/td&gt;&lt;td&gt;dans l&apos;image : choisir le lien suivant du nœud ; la machine ou la zone suivante&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;+ − 0&lt;/b&gt;&lt;/td&gt;&lt;td&gt;dans l&apos;image : agrandir, réduire, ajuster&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Suppr&lt;/b&gt;&lt;/td&gt;&lt;td&gt;arrêter le nœud&#xa0;; dans votre cluster&#xa0;: retirer le nœud ou la liaison&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Échap&lt;/b&gt;&lt;/td&gt;&lt;td&gt;dans l&apos;image : désélectionner le nœud&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+L&lt;/b&gt;&lt;/td&gt;&lt;td&gt;image ou tableau&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+1 à 5&lt;/b&gt;&lt;/td&gt;&lt;td&gt;image, nœud, séquence, événements, exécutions&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Maj+E&lt;/b&gt;&lt;/td&gt;&lt;td&gt;interroger un Prometheus&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl et + − 0&lt;/b&gt;&lt;/td&gt;&lt;td&gt;texte plus grand, plus petit, normal&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;F9&lt;/b&gt; ou Ctrl+E&lt;/td&gt;&lt;td&gt;résoudre cette étape&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Espace&lt;/b&gt;&lt;/td&gt;&lt;td&gt;suspendre ou continuer&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Alt+Fin&lt;/b&gt;&lt;/td&gt;&lt;td&gt;revenir du passé au direct&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+G&lt;/b&gt;&lt;/td&gt;&lt;td&gt;dans le passé d&apos;un lab simulé : continuer à partir d&apos;ici&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+.&lt;/b&gt;&lt;/td&gt;&lt;td&gt;avancer jusqu&apos;à l&apos;événement suivant et s&apos;y arrêter&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Maj+N, D, K&lt;/b&gt;&lt;/td&gt;&lt;td&gt;avancer jusqu&apos;à l&apos;envoi d&apos;une notification, la décision d&apos;un Alertmanager ou le résultat d&apos;un contrôle&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Maj+A&lt;/b&gt;&lt;/td&gt;&lt;td&gt;remontrer lentement le dernier paquet&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+R&lt;/b&gt;&lt;/td&gt;&lt;td&gt;recommencer&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+F&lt;/b&gt;&lt;/td&gt;&lt;td&gt;chercher dans les exercices ; dans un lab : filtrer les événements&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Alt+Gauche, Alt+Droite&lt;/b&gt;&lt;/td&gt;&lt;td&gt;revenir en arrière ; ouvrir l&apos;exercice suivant&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+N, Ctrl+O&lt;/b&gt;&lt;/td&gt;&lt;td&gt;votre propre cluster : en construire un ; ouvrir ses fichiers&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Inser, F8, Ctrl+Maj+F&lt;/b&gt;&lt;/td&gt;&lt;td&gt;dans votre propre cluster : ajouter un nœud, aller à la remarque suivante, déclencher une alerte&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;C, F2, Ctrl+C, Ctrl+V, Ctrl+Z&lt;/b&gt;&lt;/td&gt;&lt;td&gt;dans votre cluster&#xa0;: ajouter une liaison, renommer, copier, coller un réplica, annuler&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;X, Ctrl+A&lt;/b&gt;&lt;/td&gt;&lt;td&gt;dans votre propre cluster : sélectionner une autre carte, toutes les cartes&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+S&lt;/b&gt;&lt;/td&gt;&lt;td&gt;enregistrer votre propre cluster comme dossier de lab&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;F5&lt;/b&gt;&lt;/td&gt;&lt;td&gt;présenter le lab au projecteur ; Espace ou une télécommande continue, N affiche les notes&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+T&lt;/b&gt;&lt;/td&gt;&lt;td&gt;clair ou sombre&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+D&lt;/b&gt;&lt;/td&gt;&lt;td&gt;tester le cluster : essayer chaque panne&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Maj+S&lt;/b&gt;&lt;/td&gt;&lt;td&gt;exporter le lab pour de vrais serveurs&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Alt+S, Ctrl+Alt+O&lt;/b&gt;&lt;/td&gt;&lt;td&gt;enregistrer l&apos;exécution ; ouvrir un enregistrement&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Alt+R&lt;/b&gt;&lt;/td&gt;&lt;td&gt;enregistrer un rapport sur l&apos;exécution&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Maj+O&lt;/b&gt;&lt;/td&gt;&lt;td&gt;ouvrir un dossier de fichiers de configuration ou de lab&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Maj+W&lt;/b&gt;&lt;/td&gt;&lt;td&gt;expliquer pourquoi des notifications ont été envoyées ou non&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Maj+L&lt;/b&gt;&lt;/td&gt;&lt;td&gt;expliquer des notifications à partir des journaux de vos propres Alertmanagers&lt;/td&gt;&lt;/tr&gt;&lt;/table&gt;</translation>
+    </message>
+    <message>
+        <source>Answer the questions, save the files, and follow the overview.</source>
+        <translation>Répondez aux questions, enregistrez les fichiers et suivez l&apos;aperçu.</translation>
     </message>
 </context>
 <context>
@@ -17387,6 +17402,13 @@ Un clic masque cette série. Ctrl+clic affiche seulement celle-ci.</translation>
     <message>
         <source>Copy the command</source>
         <translation>Copier la commande</translation>
+    </message>
+</context>
+<context>
+    <name>halab::app::CommandRow</name>
+    <message>
+        <source>Copy</source>
+        <translation>Copier</translation>
     </message>
 </context>
 <context>
@@ -18542,14 +18564,33 @@ Tirez ensuite du point d’un Prometheus vers un Alertmanager.</translation>
     </message>
 </context>
 <context>
+    <name>halab::app::ExportOverview</name>
+    <message>
+        <source>Overview of the export</source>
+        <translation>Aperçu de l&apos;export</translation>
+    </message>
+    <message>
+        <source>Install</source>
+        <translation>Installer</translation>
+    </message>
+    <message>
+        <source>Verify, one step at a time</source>
+        <translation>Vérifier, étape par étape</translation>
+    </message>
+    <message>
+        <source>Save the files, and run the commands in their folder. You need:</source>
+        <translation>Enregistrez les fichiers et lancez les commandes dans leur dossier. Il vous faut&#xa0;:</translation>
+    </message>
+    <message>
+        <source>Run the commands in %1. You need:</source>
+        <translation>Lancez les commandes dans %1. Il vous faut&#xa0;:</translation>
+    </message>
+</context>
+<context>
     <name>halab::app::ExportPage</name>
     <message>
         <source>Save %1 files…</source>
         <translation>Enregistrer %1 fichiers…</translation>
-    </message>
-    <message>
-        <source>%1 files will be written</source>
-        <translation>%1 fichiers seront écrits</translation>
     </message>
     <message>
         <source>Saved. Open the folder</source>
@@ -18644,16 +18685,28 @@ Tirez ensuite du point d’un Prometheus vers un Alertmanager.</translation>
         <translation>Enregistrer sans elles</translation>
     </message>
     <message>
-        <source>Install and verify</source>
-        <translation>Installer et vérifier</translation>
-    </message>
-    <message>
         <source>%1 already contains an export. HA Lab replaces its own files. Your edits are kept or backed up.</source>
         <translation>%1 contient déjà un export. HA Lab remplace ses propres fichiers. Vos modifications sont conservées ou sauvegardées.</translation>
     </message>
     <message>
         <source>The export in %1 has a newer release, with which alerts are lost. Choose a release, or save again.</source>
         <translation>L&apos;export dans %1 a une version plus récente, avec laquelle des alertes sont perdues. Choisissez une version, ou enregistrez de nouveau.</translation>
+    </message>
+    <message>
+        <source>Generating the files…</source>
+        <translation>Génération des fichiers…</translation>
+    </message>
+    <message>
+        <source>The files were not saved, because you changed a setting meanwhile. Save them again.</source>
+        <translation>Les fichiers n&apos;ont pas été enregistrés, car vous avez modifié un réglage entre-temps. Enregistrez-les à nouveau.</translation>
+    </message>
+    <message>
+        <source>Next: correct the setting that is marked red.</source>
+        <translation>Ensuite&#xa0;: corrigez le réglage marqué en rouge.</translation>
+    </message>
+    <message>
+        <source>Overview</source>
+        <translation>Aperçu</translation>
     </message>
 </context>
 <context>
@@ -18758,12 +18811,24 @@ Tirez ensuite du point d’un Prometheus vers un Alertmanager.</translation>
         <source>Enter a release, or recommended. By default, the export keeps the release in your files.</source>
         <translation>Saisissez une version, ou recommended. Par défaut, l&apos;export garde la version de vos fichiers.</translation>
     </message>
+    <message>
+        <source>Leave out the lab&apos;s sample job</source>
+        <translation>Omettre le job d&apos;exemple du lab</translation>
+    </message>
+    <message>
+        <source>These targets exist only in the lab: %1</source>
+        <translation>Ces cibles n&apos;existent que dans le lab&#xa0;: %1</translation>
+    </message>
 </context>
 <context>
     <name>halab::app::ExportSummaryView</name>
     <message>
         <source>Summary of the export</source>
         <translation>Résumé de l&apos;export</translation>
+    </message>
+    <message>
+        <source>HA Lab is trying these files in a simulation…</source>
+        <translation>HA Lab essaie ces fichiers dans une simulation…</translation>
     </message>
 </context>
 <context>
@@ -20890,6 +20955,45 @@ Firing : alertes actuellement firing dans Prometheus.</translation>
     </message>
 </context>
 <context>
+    <name>halab::app::MissingValueList</name>
+    <message>
+        <source>README.md lists all of them.</source>
+        <translation>README.md les énumère toutes.</translation>
+    </message>
+    <message>
+        <source>%1 has the example address %2.</source>
+        <translation>%1 a l&apos;adresse d&apos;exemple %2.</translation>
+    </message>
+    <message>
+        <source>Enter its address</source>
+        <translation>Saisir son adresse</translation>
+    </message>
+    <message>
+        <source>Notifications go to %1, which exists only in the lab.</source>
+        <translation>Les notifications vont à %1, qui n&apos;existe que dans le lab.</translation>
+    </message>
+    <message>
+        <source>Enter a URL</source>
+        <translation>Saisir une URL</translation>
+    </message>
+    <message>
+        <source>The heartbeat goes to %1, which exists only in the lab.</source>
+        <translation>Le heartbeat va à %1, qui n&apos;existe que dans le lab.</translation>
+    </message>
+    <message>
+        <source>%1 is a sample target, which exists only in the lab. Leave it out, or replace it after saving.</source>
+        <translation>%1 est une cible d&apos;exemple, qui n&apos;existe que dans le lab. Omettez-la, ou remplacez-la après l&apos;enregistrement.</translation>
+    </message>
+    <message>
+        <source>Leave it out</source>
+        <translation>L&apos;omettre</translation>
+    </message>
+    <message>
+        <source>Show the line</source>
+        <translation>Afficher la ligne</translation>
+    </message>
+</context>
+<context>
     <name>halab::app::MomentModel</name>
     <message>
         <source>observed</source>
@@ -21655,6 +21759,14 @@ Firing : alertes actuellement firing dans Prometheus.</translation>
     <message>
         <source>Add only a second Alertmanager</source>
         <translation>Ajouter seulement un second Alertmanager</translation>
+    </message>
+    <message>
+        <source>Your edits in the window, because of this error: %1</source>
+        <translation>Vos modifications dans la fenêtre, à cause de cette erreur&#xa0;: %1</translation>
+    </message>
+    <message>
+        <source>Not in the patch:</source>
+        <translation>Absent du patch&#xa0;:</translation>
     </message>
 </context>
 <context>
@@ -24285,14 +24397,6 @@ Cliquez pour couper, rétablir ou ralentir le lien</translation>
 </context>
 <context>
     <name>halab::app::VerificationList</name>
-    <message>
-        <source>Copy all</source>
-        <translation>Tout copier</translation>
-    </message>
-    <message>
-        <source>Install and verify</source>
-        <translation>Installer et vérifier</translation>
-    </message>
     <message>
         <source>On %1</source>
         <translation>Sur %1</translation>

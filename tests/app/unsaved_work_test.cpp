@@ -47,6 +47,8 @@ private Q_SLOTS:
         QVERIFY(student.waitFor(
             [&] { return lab.window().labExport().page() && lab.window().labExport().page()->isVisible(); }));
         auto* page = lab.window().labExport().page();
+        QVERIFY(student.waitFor([&] { return page->isUpToDate(); }));
+        student.click(student.find(QStringLiteral("tab:file"), page));
         page->files()->setCurrent(QStringLiteral("conf/alertmanager.yml"));
         Q_EMIT page->files()->selectedByUser(page->files()->currentId());
         QVERIFY2(page->text()->text().contains(QStringLiteral("group_wait: 45s")), qPrintable(page->text()->text()));

@@ -61,7 +61,8 @@ private Q_SLOTS:
 
         page.clickInOrder({"All exercises", "Export…"});
         clickMenuItem(page, "A ready-made pair");
-        QVERIFY(page.waitForWidget("How the file is shown"));
+        QVERIFY(page.waitForWidget("Overview of the export"));
+        QVERIFY(page.waitForWidget("Enter its address")); // The export has run, without a thread of its own.
     }
 
     void formsAddMachineAndReceiver()

@@ -36,6 +36,7 @@ std::string describeUnusedOption(const exports::UnusedOption& unused)
     using Option = exports::UnusedOption::Option;
     const std::string flag = unused.option == Option::NotificationUrl ? "--notifications"
         : unused.option == Option::HeartbeatUrl                       ? "--heartbeat"
+        : unused.option == Option::NoSampleJobs                       ? "--no-sample-jobs"
                                                                       : "--timing=lab";
     return flag + " has no effect. " + unused.reason;
 }
@@ -85,6 +86,8 @@ void ExportRequest::registerFlags(Flags& flags)
     flags.string("debian-release", m_debianRelease,
         "With the target debian: 12 for files that suit Debian 12 and 13, or 13 for Debian 13 alone. Empty: 12, "
         "unless the input or the replaced export needs 13.");
+    flags.boolean("sample-jobs", m_options.keepsSampleJobs,
+        "Keep the scrape targets that exist only in the lab, such as app:8080. --no-sample-jobs leaves them out.");
     flags.boolean("trial", m_wantsTrial,
         "Run the files in a simulation before they are written, and stop a Prometheus and an Alertmanager "
         "there.");

@@ -57,6 +57,8 @@ public:
     Selection selection() const;
     /// Returns the menu of the Export card, for the caller to fill.
     QMenu* exportMenu() const { return m_exportMenu; }
+    /// Returns the menu of Open…, to which the caller adds the saved clusters.
+    QMenu* openMenu() const { return m_openMenu; }
 
 Q_SIGNALS:
     void openRequested(const QString& labId, const QString& timing);
@@ -104,6 +106,7 @@ private:
     QBoxLayout* m_usesLayout = nullptr;
     QBoxLayout* m_cardsLayout = nullptr; ///< Holds m_nextCard and m_usesLayout, side by side or stacked.
     QMenu* m_exportMenu = nullptr;
+    QMenu* m_openMenu = nullptr;
     QWidget* m_courseHeader = nullptr;
     QBoxLayout* m_headerLayout = nullptr; ///< Holds the progress summary and the filters, side by side or stacked.
     QBoxLayout* m_filterLayout = nullptr; ///< Holds the filter's tabs and the search field.

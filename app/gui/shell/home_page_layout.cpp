@@ -110,11 +110,11 @@ void HomePage::makeUseCards(QWidget* parent)
     auto* build = design->addButton("buildCluster", tr("Build cluster…"));
     build->setToolTip(platformKeys(tr("Ctrl+N")));
     connect(build, &QPushButton::clicked, this, &HomePage::buildClusterRequested);
-    auto* openMenu = new QMenu(this);
-    openMenu->addAction(tr("Open files…"), this, &HomePage::openFilesRequested);
-    openMenu->addAction(tr("Open a running cluster…"), this, &HomePage::watchClusterRequested)
+    m_openMenu = new QMenu(this);
+    m_openMenu->addAction(tr("Open files…"), this, &HomePage::openFilesRequested);
+    m_openMenu->addAction(tr("Open a running cluster…"), this, &HomePage::watchClusterRequested)
         ->setVisible(hasCapability(Capability::Sockets));
-    design->addMenuButton("openCluster", tr("Open…"), openMenu);
+    design->addMenuButton("openCluster", tr("Open…"), m_openMenu);
 
     m_exportMenu = new QMenu(this);
     auto* exportButton =

@@ -15,6 +15,7 @@
 #include "gui/shell/clusters/lab_drill.h"
 #include "gui/shell/clusters/lab_export.h"
 #include "gui/shell/clusters/lab_pairing.h"
+#include "gui/shell/clusters/open_menu.h"
 #include "gui/shell/clusters/running_clusters.h"
 #include "gui/shell/embedded_view.h"
 #include "gui/shell/explainer.h"
@@ -64,7 +65,8 @@ MainWindow::MainWindow(const QString& labsFolder, QWidget* parent)
     m_runningClusters = new RunningClusters(*m_pages, *m_explainer, *m_labs, *m_drill);
     connect(homePage(), &HomePage::watchClusterRequested, m_runningClusters, &RunningClusters::choose);
     m_export = new LabExport(*m_controller, *m_pages);
-    connectPairPage(*m_pages, *m_labs);
+    connectPairPage(*m_controller, *m_pages, *m_labs);
+    connectOpenMenu(*m_pages);
     new ExportChooser(*m_controller, *m_pages, *m_labs, *m_export);
     m_files = new FileOpener(*m_pages, *m_labs, *m_runs, *m_explainer);
     m_teaching = new Teaching(*m_controller, *m_pages, *m_labs);

@@ -50,9 +50,8 @@ std::string missingValuesSection(const ExportResult& exported)
     }
     std::string out = markdownList(items);
     if (hasSecretFiles)
-        out += "\nWrite each secret file without a line end, which some receivers would send along: `install -d -m 700 "
-               "secrets && mkdir -p FOLDER && "
-               "printf %s 'VALUE' > FOLDER/FILE`. `.gitignore` keeps `secrets/` out of git.\n";
+        out += "\nWrite each secret file without a line end, which some receivers would send along: `" +
+            secretFileCommand("FOLDER", "FOLDER/FILE") + "`. `.gitignore` keeps `secrets/` out of git.\n";
     if (hasPlaceholders)
         out += "\nDo not commit a file after you have written a secret into it, such as a URL with a token. Keep other "
                "users of the machine out of this folder, too: `chmod 700 .`\n";

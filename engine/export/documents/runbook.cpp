@@ -2,6 +2,7 @@
 
 #include "export/documents/runbook.h"
 
+#include "base/shell_quote.h"
 #include "base/text.h"
 #include "export/documents/markdown.h"
 #include "export/documents/recipes.h"
@@ -115,6 +116,12 @@ std::string describeRealRuns(const PlatformTraits& platform)
 }
 
 } // namespace
+
+std::string secretFileCommand(const std::string& folder, const std::string& path)
+{
+    return "install -d -m 700 secrets && mkdir -p " + quotedForShell(folder) + " && printf %s 'VALUE' > " +
+        quotedForShell(path);
+}
 
 void completeRunbook(const ExportTarget& target, const ExportPlan& plan, Runbook& runbook)
 {

@@ -32,7 +32,12 @@ struct MissingValue {
     std::string text; ///< What stands for the value in the exported files.
     std::string instruction; ///< Sentences for the README, with Markdown code spans.
     std::vector<ExportedLine> places = {}; ///< The lines with `text`.
+    std::string machine = {}; ///< For a MachineAddress, the name of its machine.
+    bool isSampleTarget = false; ///< True for a DeadAddress that ExportOptions::keepsSampleJobs can leave out.
 };
+
+/// Returns the command that writes VALUE into the secret file `path` without a line end, and creates its `folder`.
+std::string secretFileCommand(const std::string& folder, const std::string& path);
 
 /// Shell commands, and the sentences that say what they do and what the user should see.
 struct RunbookStep {

@@ -83,7 +83,8 @@ ExportSummaryLine summarizeMissingValues(const ExportResult& exported)
                        asCount(exported.missingValues.size())),
             {joinFirstNames(names, 4)}),
         hasStandIns ? std::vector{I18n::tr("The trial had stand-ins, so the real addresses were not tried.")}
-                    : std::vector<std::string>()};
+                    : std::vector<std::string>(),
+        true};
 }
 
 void summarizeTrial(const ExportResult& exported, std::vector<ExportSummaryLine>& out)

@@ -15,6 +15,7 @@ struct ExportSummaryLine {
     Tone tone = Tone::Plain;
     std::string text;
     std::vector<std::string> details = {};
+    bool listsMissingValues = false; ///< True if `text` only names ExportResult::missingValues.
 };
 
 /// Returns the lines with the worst news first. Lost alerts are in the first line.

@@ -3,7 +3,9 @@
 #include "base/shell_quote.h"
 #include "base/text.h"
 #include "export/documents/markdown.h"
+#include "export/documents/route_examples.h"
 #include "export/targets/writers.h"
+#include "lint/server_facts.h"
 
 #include <algorithm>
 #include <array>
@@ -87,6 +89,26 @@ private:
         return "alert add alertname=" + name + " " + quotedForShell("severity=" + m_plan.severity);
     }
 
+    /// Returns the sentence that says who is notified of the test alert `name`.
+    std::string describeTestAlertReceivers(const std::string& name) const
+    {
+        const auto setup = readPlannedRoutes(m_plan, m_plan.alertmanager.files.front());
+        std::vector<std::string> notified, silent;
+        for (const auto* route : setup.matchingRoutes({{"alertname", name}, {"severity", m_plan.severity}})) {
+            const deploy::DeployedReceiver* receiver = setup.receiver(route->receiver.value);
+            addNoteOnce(receiver != nullptr && receiver->integrations.empty() ? silent : notified,
+                markdownCode(route->receiver.value));
+        }
+        if (notified.empty() && !silent.empty())
+            return "Your routes send " + name + " to " + lint::joinWithAnd(silent) +
+                ", which notifies nobody. Add the labels of one of your own alerts to get a notification.";
+        return "You get one notification for " + name +
+            (notified.empty()              ? ""
+                    : notified.size() == 1 ? " at the receiver " + notified.front()
+                                           : " at each of the receivers " + lint::joinWithAnd(notified)) +
+            ". The alert ends by itself after a few minutes, which can bring a second one.";
+    }
+
     void addTestAlertStep()
     {
         const ServerGroup& group = m_plan.alertmanager;
@@ -98,11 +120,8 @@ private:
         if (group.size() > 1)
             description += isPerMachine ? " on each machine at the same time"
                                         : " to " + bothOrAll(group.size()) + " Alertmanagers";
-        add(joined(commands, "\n"),
-            description +
-                ". You get one notification for TryIt. The alert ends by itself after a few minutes, which can bring a "
-                "second one.",
-            ExportPromise::TestAlert, group.members.front());
+        add(joined(commands, "\n"), description + ". " + describeTestAlertReceivers("TryIt"), ExportPromise::TestAlert,
+            group.members.front());
         if (isPerMachine)
             m_runbook.verification.back().machines = machinesOf(m_plan, group);
     }

@@ -5,6 +5,7 @@
 #include "base/url.h"
 #include "export/configuration/pair_needs.h"
 #include "export/configuration/reasons.h"
+#include "export/configuration/sample_jobs.h"
 #include "export/documents/markdown.h"
 #include "export/plan.h"
 #include "export/review/missing_values.h"
@@ -103,6 +104,7 @@ std::string explainDeadAddress(
 
 void findDeadAddresses(const deploy::Deployment& deployment, ExportPlan& plan)
 {
+    const std::set<std::string> samples = findSampleTargets(deployment).addresses;
     for (const ServerGroup* group : {&plan.prometheus, &plan.alertmanager})
         for (const std::string& address : addressesUsedBy(plan, *group))
             if (const std::string reason = explainDeadAddress(deployment, plan, *group, address); !reason.empty())
@@ -110,7 +112,10 @@ void findDeadAddresses(const deploy::Deployment& deployment, ExportPlan& plan)
                     {.kind = MissingValue::Kind::DeadAddress,
                         .name = address,
                         .text = address,
-                        .instruction = markdownCode(address) + reason + " Write the address of the real program."});
+                        .instruction = markdownCode(address) + reason + " Write the address of the real program." +
+                            (samples.contains(address) ? " If you have none, export again with `--no-sample-jobs`."
+                                                       : ""),
+                        .isSampleTarget = samples.contains(address)});
 }
 
 } // namespace halab::exports

@@ -74,7 +74,8 @@ void addExampleAddresses(const ExportPlan& plan, std::vector<MissingValue>& out)
                 .text = address,
                 .instruction = markdownCode(address) + " is an example address. Replace it with the IP address of " +
                     markdownCode(plan.machineNames[i]) + ", also in this README: `grep -rlw " + address +
-                    " * | xargs sed -i '/example address/!s/" + address + "\\b/ADDRESS/g'`."});
+                    " * | xargs sed -i '/example address/!s/" + address + "\\b/ADDRESS/g'`.",
+                .machine = plan.machineNames[i]});
 }
 
 void addLabUrls(const ExportPlan& plan, std::vector<MissingValue>& out)

@@ -275,12 +275,17 @@ SourceList sourcesOfMetric(const SourceList& sources, const std::string& name)
 } // namespace
 
 std::vector<SeriesSource> findSeriesSources(const deploy::Deployment& input, const deploy::Deployment& exported,
-    const ExportPlan& plan, const std::vector<MissingValue>& missingValues)
+    const ExportPlan& plan, const std::vector<MissingValue>& missingValues, const SampleTargets& omittedSamples)
 {
     SourceComparison comparison(exported, plan, missingValues);
     for (const deploy::DeployedServer& server : input.servers)
         if (server.prometheus)
             comparison.addServer(server);
+    for (const std::string& job : omittedSamples.wholeJobs)
+        comparison.sources.push_back({.job = job,
+            .fate = AlertFate::Lost,
+            .reason = formatText(I18n::tr("The export leaves out the sample job %1."), {job}),
+            .isSample = true});
     return std::move(comparison.sources);
 }
 
@@ -295,6 +300,8 @@ AlertVerdict judgeSelector(const promql::VectorSelector& selector, const std::ve
         all.push_back(&source);
     const bool namesJob = !acceptsJob("");
     SourceList candidates = filterSources(all, [&](const SeriesSource& source) { return acceptsJob(source.job); });
+    if (!namesJob || !std::ranges::all_of(candidates, &SeriesSource::isSample))
+        std::erase_if(candidates, [](const SeriesSource* source) { return source->isSample; });
     const bool isGuess = namesJob && candidates.empty();
     if (isGuess)
         candidates = filterSources(all, [](const SeriesSource& source) { return !source.isJobCertain; });

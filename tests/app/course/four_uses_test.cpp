@@ -2,14 +2,18 @@
 
 #include "app/lab_window.h"
 #include "gui/operate/cluster/build_card.h"
+#include "gui/operate/cluster/recent_clusters.h"
 #include "gui/operate/export/export_page.h"
 #include "gui/shell/home_page.h"
 #include "gui/teach/present/presentation_windows.h"
 #include "gui/teach/present/presenter.h"
 #include "gui/teach/present/projector_view.h"
+#include "host/world.h"
 #include "support/registry.h"
 
+#include <QDialog>
 #include <QMenu>
+#include <QTemporaryDir>
 
 #include <algorithm>
 
@@ -72,6 +76,30 @@ private Q_SLOTS:
         clickMenuItem("Talk: One hour");
         QVERIFY(window.teaching().stage());
         QCOMPARE(window.teaching().stage()->presenter().shown()->scene.lead, std::string("One hour"));
+    }
+
+    void openMenuListsSavedDesigns()
+    {
+        const QTemporaryDir parent;
+        const QString folder = parent.filePath("R&D pair");
+        const auto saved = convert::buildCluster({.prometheus = 3});
+        QVERIFY(convert::writeCluster(makeMachineHost()->host().disk(), folder.toStdString(), saved));
+        RecentClusters::rememberFolder(parent.filePath("deleted"));
+        RecentClusters::rememberFolder(folder);
+        test::LabWindow lab;
+        test::Student user(lab.window());
+        user.click(user.find("openCluster"));
+        QApplication::activePopupWidget()->close();
+        user.click(user.find("openCluster"));
+        QCOMPARE(QApplication::activePopupWidget()->actions().size(), 4); // with two commands and a separator
+        clickMenuItem("R&&D pair");
+        QVERIFY(test::waitFor([&] {
+            if (auto* question = lab.window().findChild<QDialog*>("openingDialog"))
+                question->accept();
+            return lab.window().isInLab() && user.snapshot() &&
+                std::ranges::any_of(
+                    user.snapshot()->nodes, [](const auto& node) { return node.name == "prometheus-3"; });
+        }));
     }
 
     void presentsAnyExercise()

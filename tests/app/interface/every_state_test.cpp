@@ -165,7 +165,10 @@ class EveryStateTest : public QObject {
         window.labExport().show();
         const auto hasPage = [&] { return window.labExport().page() && window.labExport().page()->isVisible(); };
         QVERIFY(tour.student.waitFor(hasPage));
+        QVERIFY(tour.student.waitFor([&] { return window.labExport().page()->isUpToDate(); }));
         tour.inspect(QStringLiteral("export"));
+        tour.student.click(tour.student.find(QStringLiteral("tab:file"), window.labExport().page()));
+        tour.inspect(QStringLiteral("export-files"));
         window.goHome();
         window.teaching().present();
         auto* stage = window.teaching().stage();

@@ -266,7 +266,10 @@ private Q_SLOTS:
         lab.window().labExport().show();
         QVERIFY(student.waitFor(
             [&] { return lab.window().labExport().page() && lab.window().labExport().page()->isVisible(); }));
+        QVERIFY(student.waitFor([&] { return lab.window().labExport().page()->isUpToDate(); }));
         scanPage("export");
+        student.click(student.find(QStringLiteral("tab:file"), lab.window().labExport().page()));
+        scanPage("export-files");
         lab.window().goHome();
         lab.window().explainer().explain();
         scanPage("story");

@@ -2,19 +2,25 @@
 
 #include "app/lab_window.h"
 #include "app/user_config_folder.h"
+#include "convert/design_deployment.h"
 #include "deploy/operator_inputs.h"
+#include "gui/kit/widgets/wrap_label.h"
 #include "gui/operate/cluster/cluster_start.h"
 #include "gui/operate/export/annotated_file_view.h"
+#include "gui/operate/export/export_generator.h"
 #include "gui/operate/export/export_page.h"
 #include "gui/operate/export/export_settings_form.h"
 #include "gui/operate/export/export_summary_view.h"
 #include "gui/operate/export/pair_list.h"
 #include "support/registry.h"
 
+#include <QCheckBox>
 #include <QClipboard>
+#include <QFileDialog>
 #include <QLabel>
 #include <QLineEdit>
 #include <QMessageBox>
+#include <QPushButton>
 #include <QTemporaryDir>
 
 using namespace halab;
@@ -30,9 +36,17 @@ QByteArray readFileBytes(const QString& path)
     return file.open(QIODevice::ReadOnly) ? file.readAll() : QByteArray();
 }
 
-/// Selects the row with `id`, as a click would.
-void selectRowById(PairList& list, const QString& id)
+void waitForFiles(const ExportPage& page)
 {
+    QVERIFY(test::waitFor([&] { return page.isUpToDate(); }));
+}
+
+/// Opens the file `id` of the current settings, as two clicks would.
+void selectFile(ExportPage& page, const QString& id)
+{
+    waitForFiles(page);
+    page.findChild<QAbstractButton*>(QStringLiteral("tab:file"))->click();
+    PairList& list = *page.files();
     for (int row = 0; row < list.count() && list.currentId() != id; ++row)
         list.setCurrentRow(row);
     QCOMPARE(list.currentId(), id);
@@ -40,13 +54,50 @@ void selectRowById(PairList& list, const QString& id)
 
 QString summaryOf(const ExportPage& page) { return page.findChild<ExportSummaryView*>()->text(); }
 
+/// Returns the texts of the values to fill in, without their commands.
+QStringList valuesToFillIn(const ExportPage& page)
+{
+    waitForFiles(page);
+    QStringList out;
+    const QLayout* rows = page.findChild<QWidget*>(QStringLiteral("exportValues"))->layout();
+    for (int i = 0; i < rows->count(); ++i)
+        out << rows->itemAt(i)->widget()->findChild<WrapLabel*>()->text();
+    return out;
+}
+
+/// Clicks the visible button of the value or command whose text contains `part`.
+void clickButtonFor(const ExportPage& page, const char* part)
+{
+    waitForFiles(page);
+    const auto buttons = page.findChildren<QPushButton*>();
+    const auto found = std::ranges::find_if(buttons, [&](const QPushButton* button) {
+        return button->isVisible() && button->accessibleDescription().contains(QLatin1String(part));
+    });
+    QVERIFY2(found != buttons.end(), part);
+    (*found)->click();
+}
+
+/// Shows `page` alone, with the builder's pair on two machines.
+void showBuiltPair(ExportPage& page, QSize size = {1366, 768})
+{
+    page.resize(size);
+    page.showDeployment(QStringLiteral("Pair"), convert::readLabFiles(convert::buildCluster({.machines = 2}).files));
+    page.show();
+    page.focusFirst();
+    waitForFiles(page);
+}
+
 } // namespace
 
 class ExportTest : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
-    void initTestCase() { LabWindow::useOwnSettings(); }
+    void initTestCase()
+    {
+        LabWindow::useOwnSettings();
+        QCoreApplication::setAttribute(Qt::AA_DontUseNativeDialogs);
+    }
     void init() { QSettings().clear(); }
     void cleanup() { Theme::instance().setTextScale(1); }
 
@@ -64,6 +115,13 @@ private Q_SLOTS:
         QCOMPARE(page->settingsForm()->targets()->currentId(), QStringLiteral("compose-two-machines"));
         QVERIFY(student.find(QStringLiteral("exportMachine1")));
         student.key(Qt::Key_Up);
+        waitForFiles(*page);
+        QVERIFY(student.tabTo([](const QWidget* widget) { return widget->objectName() == u"copyCommand"; }));
+        student.key(Qt::Key_Space);
+        QCOMPARE(QGuiApplication::clipboard()->text(), QApplication::focusWidget()->accessibleDescription());
+        QVERIFY(QGuiApplication::clipboard()->text().startsWith(u"chmod -R a+rX"));
+        QVERIFY(student.tabTo([](const QWidget* widget) { return widget->objectName() == u"tab:overview"; }));
+        student.key(Qt::Key_Right);
         QVERIFY(student.tabTo([&](const QWidget* widget) { return widget == page->files(); }));
         while (page->files()->currentId() != QStringLiteral("conf/prometheus.yml"))
             student.key(Qt::Key_Down);
@@ -86,7 +144,7 @@ private Q_SLOTS:
         LabWindow lab;
         Student student(lab.window());
         auto* page = openExportPage(lab, student);
-        selectRowById(*page->files(), QStringLiteral("conf/prometheus.yml"));
+        selectFile(*page, QStringLiteral("conf/prometheus.yml"));
         const auto target = folder.filePath(QStringLiteral("pair"));
         page->save(target); // deferred until the export has been verified
         QVERIFY(student.waitFor([&] { return page->isTrialFinished(); }));
@@ -132,6 +190,7 @@ private Q_SLOTS:
         student.key(Qt::Key_End);
         while (page->settingsForm()->targets()->currentId() != QStringLiteral("debian"))
             student.key(Qt::Key_Up);
+        waitForFiles(*page);
         auto* urlField = student.find<QLineEdit>(QStringLiteral("exportNotifications"));
         const auto* errorLabel = student.find<QLabel>(QStringLiteral("exportMistake"));
         QVERIFY2(errorLabel, "the lab's webhook does not exist on real machines");
@@ -140,12 +199,15 @@ private Q_SLOTS:
         QCOMPARE(urlField->property("state").toString(), QStringLiteral("wrong"));
         lab.pictures(QStringLiteral("export-wrong"));
         urlField->setText(QStringLiteral("https://pager.example/hook"));
+        waitForFiles(*page);
         QVERIFY2(errorLabel->isVisible(), "the heartbeat still goes to the lab's webhook");
         student.find<QLineEdit>(QStringLiteral("exportHeartbeat"))->setText(QStringLiteral("https://beat.example/1"));
         QVERIFY(urlField->property("state").toString().isEmpty());
+        waitForFiles(*page);
         QVERIFY2(!errorLabel->isVisible(), qPrintable(errorLabel->text()));
-        QVERIFY2(summaryOf(*page).contains(QStringLiteral("2 values are to be filled in: 192.0.2.11, 192.0.2.12")),
-            qPrintable(summaryOf(*page)));
+        QCOMPARE(valuesToFillIn(*page),
+            QStringList(
+                {"machine-1 has the example address 192.0.2.11.", "machine-2 has the example address 192.0.2.12."}));
         student.find(QStringLiteral("exportMachine2"))->setFocus();
         student.key(Qt::Key_Tab);
         QVERIFY(urlField->hasFocus());
@@ -168,7 +230,7 @@ private Q_SLOTS:
         QVERIFY(student.waitFor([&] { return readFileBytes(compose).contains("prometheus:v3.5.1"); }));
 
         release->clear();
-        selectRowById(*page->files(), QStringLiteral("compose.yaml"));
+        selectFile(*page, QStringLiteral("compose.yaml"));
         QVERIFY(page->text()->text().contains(QLatin1String("prometheus:v2.53.5")));
         page->save(folder.path());
         QVERIFY(student.waitFor([] { return QApplication::activeModalWidget() != nullptr; }));
@@ -222,13 +284,99 @@ private Q_SLOTS:
         QVERIFY(!page->settingsForm()->isValid());
         lab.pictures(QStringLiteral("export-names"));
         nameSpace->setText(QStringLiteral("harbour"));
-        selectRowById(*page->files(), QStringLiteral("alertmanager.yaml"));
+        selectFile(*page, QStringLiteral("alertmanager.yaml"));
         for (const char* part : {"harbour/quay-alertmanager", "memory: 3Gi", "--web.config.file"})
             QVERIFY2(page->text()->text().contains(QLatin1String(part)), part);
         // The Prometheus that only the lab needs is not part of the export.
-        selectRowById(*page->files(), QStringLiteral("kustomization.yaml"));
+        selectFile(*page, QStringLiteral("kustomization.yaml"));
         QVERIFY(page->text()->text().contains(QLatin1String("alertmanager.yaml")));
         QVERIFY(!page->text()->text().contains(QLatin1String("prometheus.yaml")));
+    }
+
+    void overviewLeadsToEachValue_data()
+    {
+        QTest::addColumn<QSize>("size");
+        QTest::newRow("wide") << QSize(1366, 768);
+        QTest::newRow("narrow") << QSize(700, 600);
+    }
+    void overviewLeadsToEachValue()
+    {
+        QFETCH(const QSize, size);
+        ExportPage page;
+        showBuiltPair(page, size);
+        QVERIFY(page.findChild<ExportSummaryView*>()->isVisible() && !page.text()->isVisible());
+        for (const auto& [part, name, text] : {std::tuple("machine-2", "exportMachine2", "10.0.0.2"),
+                 {"machine-1", "exportMachine1", "10.0.0.1"}, {"The heartbeat", "exportHeartbeat", "http://b.example/"},
+                 {"Notifications", "exportNotifications", "http://n.example/"}}) {
+            clickButtonFor(page, part);
+            auto* field = qobject_cast<QLineEdit*>(page.focusWidget());
+            QVERIFY2(field && field->isVisible() && field->objectName() == QLatin1String(name), part);
+            field->setText(QLatin1String(text));
+            page.focusFirst();
+        }
+        QCOMPARE(valuesToFillIn(page).size(), 1);
+        clickButtonFor(page, "app:8080");
+        QCOMPARE(valuesToFillIn(page), QStringList());
+        selectFile(page, QStringLiteral("README.md"));
+        QVERIFY(page.text()->text().contains(u"## Install") && !page.text()->text().contains(u"app:8080"));
+
+        const auto files = test::composePairFiles(
+            {.prometheusConfig =
+                    "scrape_configs:\n- {job_name: node, static_configs: [{targets: ['localhost:9100']}]}\n"});
+        page.showDeployment(QStringLiteral("Quay"), deploy::readDeployment(files).deployment);
+        page.focusFirst();
+        QVERIFY(page.findChild<QCheckBox*>(QStringLiteral("exportNoSamples"))->isHidden());
+        clickButtonFor(page, "localhost:9100");
+        QVERIFY(page.text()->isVisible());
+        QVERIFY(page.text()->textCursor().selectedText().contains(u"localhost:9100"));
+    }
+
+    void reportsOnlyLatestSettings()
+    {
+        const auto deployment =
+            std::make_shared<const deploy::Deployment>(deploy::readDeployment(test::composePairFiles({})).deployment);
+        QStringList titles;
+        ExportGenerator generator([&](const auto& result) { titles << result->runbook.title.c_str(); }, nullptr);
+        for (const char* target : {"docker", "debian", "helm"}) {
+            generator.request({deployment, exports::findExportTarget(target), {}}, false);
+            // This starts the export, but delivers no result.
+            QTimerEvent timeout(generator.findChild<QTimer*>()->timerId());
+            QCoreApplication::sendEvent(generator.findChild<QTimer*>(), &timeout);
+        }
+        QVERIFY(titles.isEmpty());
+        QVERIFY(test::waitFor([&] { return !generator.isBusy(); }));
+        QCOMPARE(titles.size(), 1);
+        QVERIFY2(titles.front().endsWith(u"for helm"), qPrintable(titles.front()));
+    }
+
+    void savesWhatWasJustTypedAndRemembersFolder()
+    {
+        const QTemporaryDir parent;
+        const QString folder = parent.filePath(QStringLiteral("pair"));
+        {
+            ExportPage page;
+            showBuiltPair(page);
+            QVERIFY(test::waitFor([&] { return page.isTrialFinished(); }));
+            auto* field = page.findChild<QLineEdit*>(QStringLiteral("exportHeartbeat"));
+            QTest::keyClicks(field, QStringLiteral("http://beat"));
+            QVERIFY(!page.isUpToDate() && !page.isTrialFinished());
+            page.save(parent.filePath(QStringLiteral("cancelled")));
+            QTest::keyClicks(field, QStringLiteral(".example/"));
+            auto* message = page.findChild<QMessageBox*>();
+            QVERIFY(message && message->text().contains(u"not saved"));
+            message->close();
+            page.save(folder);
+            QVERIFY(test::waitFor([&] { return QFile::exists(folder + QStringLiteral("/README.md")); }));
+            QVERIFY(readFileBytes(folder + QStringLiteral("/conf/alertmanager.yml")).contains("//beat.example/"));
+            QCOMPARE(QDir(parent.path()).entryList(QDir::Dirs | QDir::NoDotAndDotDot), QStringList{"pair"});
+            QVERIFY(page.findChild<WrapLabel*>(QStringLiteral("exportFolder"))->text().contains(u"pair. "));
+        }
+        ExportPage next;
+        showBuiltPair(next);
+        next.chooseFolder();
+        const auto* dialog = next.findChild<QFileDialog*>();
+        QVERIFY(dialog);
+        QCOMPARE(dialog->selectedFiles(), QStringList{folder});
     }
 
     void capturesScreenshots_data()
@@ -248,11 +396,11 @@ private Q_SLOTS:
         LabWindow lab(size);
         Student student(lab.window());
         auto* page = openExportPage(lab, student);
-        selectRowById(*page->files(), QStringLiteral("conf/prometheus.yml"));
+        selectFile(*page, QStringLiteral("conf/prometheus.yml"));
         QVERIFY(student.waitFor([&] { return page->isTrialFinished(); }));
         const auto name = QStringLiteral("export-") + QString::fromLatin1(QTest::currentDataTag());
         lab.pictures(name);
-        for (const auto* part : {"tab:questions", "tab:file", "tab:proof"}) {
+        for (const auto* part : {"tab:overview", "tab:questions", "tab:file"}) {
             auto* tab = student.find(QString::fromLatin1(part));
             if (!tab)
                 continue;
@@ -270,6 +418,7 @@ private:
         // The page appears only after the nodes have reported their current files.
         student.waitFor(
             [&] { return lab.window().labExport().page() && lab.window().labExport().page()->isVisible(); });
+        waitForFiles(*lab.window().labExport().page());
         return lab.window().labExport().page();
     }
 };

@@ -3,8 +3,10 @@
 #include "app/lab_window.h"
 #include "gui/kit/widgets/wrap_label.h"
 #include "gui/operate/cluster/cluster_panel.h"
+#include "gui/shell/clusters/cluster_editing.h"
 #include "gui/shell/clusters/cluster_tools.h"
 #include "pairing/pair_inputs.h"
+#include "support/company_design.h"
 #include "support/registry.h"
 
 #include <QAbstractButton>
@@ -88,6 +90,47 @@ private Q_SLOTS:
             return;
         QVERIFY(statusSays("a pair already"));
         QVERIFY(!m_student->find("applyPatch")->isEnabled());
+    }
+
+    void includesOrNamesEditsOfWindow_data()
+    {
+        QTest::addColumn<QString>("otherEdit");
+        QTest::addColumn<QString>("omission");
+        QTest::newRow("only a rule") << ""
+                                     << "";
+        QTest::newRow("and a replica") << "alertmanager"
+                                       << "";
+        QTest::newRow("and two replicas") << "alertmanager alertmanager"
+                                          << "adds only the second";
+    }
+    void includesOrNamesEditsOfWindow()
+    {
+        QFETCH(const QString, otherEdit);
+        QFETCH(const QString, omission);
+        const QTemporaryDir folder;
+        test::writeTexts(test::readPairInput("compose"), folder.path());
+        m_lab->window().labOpener().openCluster(clusterFromFiles({folder.path()}).value());
+        QVERIFY(m_student->waitFor([&] { return countCards() == 1; }));
+        std::vector edits{test::addPart(lab::PartKind::Rule,
+            {{"name", "TideLow"}, {"expression", "tide < 1"}, {"for", "5m"}, {"severity", "page"}})};
+        for (const QString& kind : otherEdit.split(u' ', Qt::SkipEmptyParts))
+            edits.push_back({.verb = lab::DesignEdit::addNode, .name = kind.toStdString()});
+        std::size_t appliedCount = 0;
+        for (const lab::DesignEdit& edit : edits)
+            m_lab->page().cluster()->editing().send(edit, [&] { ++appliedCount; });
+        QVERIFY(m_student->waitFor([&] { return appliedCount == edits.size(); }));
+        m_lab->window().findChild<QAbstractButton*>("makePair")->click(); // The new part's form is in front of it.
+        QVERIFY(m_student->waitFor([&] { return m_student->find("applyPatch")->isEnabled(); }));
+        const auto* omissions = m_student->find<WrapLabel>("pairOmissions");
+        QVERIFY2(omissions ? !omission.isEmpty() && omissions->text().contains(omission) : omission.isEmpty(),
+            omissions ? qPrintable(omissions->text()) : "nothing is named");
+        press("applyPatch");
+        const auto patched = OwnFiles::read({folder.path()}).value();
+        const auto servers = patched.deployment().serversOfKind(deploy::ServerKind::Prometheus);
+        QCOMPARE(servers.size(), 2U);
+        for (const auto* server : servers)
+            QVERIFY(std::ranges::any_of(
+                server->prometheus->alerts, [](const auto& rule) { return rule.name.value == "TideLow"; }));
     }
 
     void opensPairByOneOfItsUnits()

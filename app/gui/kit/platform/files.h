@@ -16,6 +16,7 @@ struct FileDialogOptions {
     QString title;
     QString filters = {}; ///< The file type filters in Qt's syntax, such as "Logs (*.log *.txt);;All files (*)".
     QString initialPath = {}; ///< The folder to start in, or the suggested path of a new file.
+    QString lastFolder = {}; ///< For chooseNewFolder() on the desktop: an earlier choice, which is proposed again.
 };
 using PathCallback = std::function<void(const QString& path)>;
 using PathListCallback = std::function<void(const QStringList& paths)>;

@@ -26,6 +26,8 @@ int countBySeverity(const std::vector<lint::CheckFinding>& findings, lint::Sever
 
 } // namespace
 
+QString RecentCluster::caption() const { return title + QStringLiteral(" · ") + summary; }
+
 bool RecentCluster::hasMissingFiles() const
 {
     return std::ranges::any_of(paths, [](const QString& path) { return !QFileInfo::exists(path); });

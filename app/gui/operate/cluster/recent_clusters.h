@@ -22,6 +22,8 @@ struct RecentCluster {
     bool isLinted = false; ///< True if `errors`, `warnings` and `hints` hold the results of a lint run.
     QDateTime lastUsedAt;
 
+    /// Returns the title and the summary in one line.
+    QString caption() const;
     /// Returns true if any of `paths` no longer exists.
     bool hasMissingFiles() const;
     /// Returns true if both entries describe the same cluster. Clusters opened from files are compared by their paths.

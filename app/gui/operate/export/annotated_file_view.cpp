@@ -361,6 +361,15 @@ void AnnotatedFileView::goToAnnotation(int direction)
     highlightAnnotation(target);
 }
 
+void AnnotatedFileView::selectLine(int line)
+{
+    QTextCursor cursor(document()->findBlockByNumber(m_blockOfLine.value(line)));
+    cursor.movePosition(QTextCursor::EndOfBlock, QTextCursor::KeepAnchor);
+    setFocus();
+    setTextCursor(cursor);
+    ensureCursorVisible();
+}
+
 void AnnotatedFileView::keyPressEvent(QKeyEvent* event)
 {
     if (event == QKeySequence::Copy && !textCursor().hasSelection())

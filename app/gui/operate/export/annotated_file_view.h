@@ -23,6 +23,8 @@ public:
     QString text() const { return m_text; }
     /// Moves to the next (+1) or previous (-1) annotation, wrapping around.
     void goToAnnotation(int direction);
+    /// Takes the focus, and selects the file's line with this zero-based index.
+    void selectLine(int line);
 
     /// A range of lines that the export added or changed, with the explanation for that change. The view highlights
     /// these lines.

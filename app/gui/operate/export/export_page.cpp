@@ -4,25 +4,24 @@
 #include "base/text.h"
 #include "common/export_folder.h"
 #include "common/output_file.h"
-#include "convert/export_with_diagram.h"
 #include "convert/server_node.h"
+#include "export/configuration/sample_jobs.h"
 #include "gui/kit/platform/capabilities.h"
 #include "gui/kit/platform/files.h"
-#include "gui/kit/theme/theme.h"
 #include "gui/kit/widgets/message.h"
-#include "gui/kit/widgets/tab_strip.h"
 #include "gui/kit/widgets/text/display_text.h"
 #include "gui/kit/widgets/text/elided_label.h"
-#include "gui/kit/widgets/wrap_label.h"
 #include "gui/operate/export/annotated_file_view.h"
+#include "gui/operate/export/export_generator.h"
+#include "gui/operate/export/export_overview.h"
 #include "gui/operate/export/export_settings_form.h"
 #include "gui/operate/export/export_summary_view.h"
 #include "gui/operate/export/export_trial.h"
 #include "gui/operate/export/pair_list.h"
-#include "gui/operate/export/verification_list.h"
 
-#include <QLineEdit>
+#include <QFileInfo>
 #include <QPushButton>
+#include <QSettings>
 #include <QToolButton>
 
 #include <algorithm>
@@ -32,6 +31,8 @@
 namespace halab::app {
 
 namespace {
+
+const QString lastExportFolderKey = QStringLiteral("export/folder");
 
 QString fileChangeSummary(const exports::ExportedFile& file)
 {
@@ -69,95 +70,115 @@ bool ExportPage::showDeployment(const QString& title, Result<deploy::Deployment>
         showMessageBox(this, sanitizeText(deployment.error().toString()));
         return false;
     }
-    m_deployment = std::move(*deployment);
+    m_deployment = std::make_shared<const deploy::Deployment>(std::move(*deployment));
     m_existingReleases = {};
-    m_settingsForm->setMachines(exports::listExportedMachines(m_deployment));
+    m_settingsForm->setMachines(exports::listExportedMachines(*m_deployment));
+    m_settingsForm->setSampleTargets(exports::findSampleTargets(*m_deployment).addresses);
     std::set<std::string> machines;
-    for (const auto& server : m_deployment.servers)
+    for (const auto& server : m_deployment->servers)
         machines.insert(server.placement.machine);
     machines.erase(std::string());
     m_settingsForm->suggestTarget(
         machines.size() > 1 ? QStringLiteral("compose-two-machines") : QStringLiteral("compose"));
     m_subtitle->setText(tr("%1, with its current files and flags. Stopped nodes are exported too, silences are not.")
                             .arg(sanitizeLine(title)));
-    regenerate();
+    m_export = {};
+    m_pendingSave = {};
+    showExport();
+    m_overview->summary()->setMessage(
+        tr("Generating the files…").toStdString(), exports::ExportSummaryLine::Tone::Plain);
+    regenerate(false);
     return true;
 }
 
-void ExportPage::regenerate()
+bool ExportPage::isUpToDate() const { return !m_generator->isBusy(); }
+
+void ExportPage::regenerate(bool isTyped)
 {
     exports::ExportOptions options = m_settingsForm->answers();
     options.existingReleases = m_existingReleases;
-    auto generated = convert::exportWithDiagram(m_deployment, m_settingsForm->target(), options);
+    m_generator->request({m_deployment, &m_settingsForm->target(), std::move(options)}, isTyped);
     m_trial->cancel();
-    m_pendingSaveFolder.clear();
+    m_isTried = false;
+    m_saveButton->setEnabled(m_settingsForm->isValid());
+    m_settingsForm->showErrors(m_export);
+    m_overview->setSavedFolder({});
+    m_openFolderButton->hide();
+    m_statusLabel->setText(tr("Generating the files…"));
+    if (std::exchange(m_pendingSave, {}))
+        showMessageBox(this, tr("The files were not saved, because you changed a setting meanwhile. Save them again."));
+}
+
+void ExportPage::onGenerated(const Result<exports::ExportResult>& generated)
+{
+    m_export = generated.value_or(exports::ExportResult());
     m_saveButton->setEnabled(generated.has_value() && m_settingsForm->isValid());
-    if (!generated) {
-        m_export = {};
-        m_files->show({});
-        m_fileView->show({}, {}, true);
-        m_verificationList->show(m_export);
-        m_settingsForm->showErrors(m_export);
+    showExport();
+    if (generated) {
+        m_trial->prepare(m_export, false);
+    } else {
         m_statusLabel->clear();
-        m_summary->setLines({{exports::ExportSummaryLine::Tone::Error, generated.error().toString()}});
-        m_fileName->clear();
-        m_fileCount->clear();
-        return;
+        m_overview->summary()->setMessage(generated.error().toString(), exports::ExportSummaryLine::Tone::Error);
     }
-    m_export = std::move(*generated);
-    // don't start a trial after every keystroke
-    m_trial->prepare(m_export, qobject_cast<QLineEdit*>(focusWidget()) != nullptr);
-    m_files->show(exportFileRows(m_export));
-    showFile();
-    showSummary();
+    resumeSaving();
 }
 
 void ExportPage::onTrialFinished(const exports::ExportResult& result)
 {
     m_export = result;
-    showSummary();
-    if (m_files->currentId().endsWith(QStringLiteral(".md")))
-        showFile();
-    if (const auto folder = std::exchange(m_pendingSaveFolder, {}); !folder.isEmpty())
-        save(folder);
+    m_isTried = true;
+    showExport();
+    resumeSaving();
 }
 
-void ExportPage::showSummary()
+void ExportPage::resumeSaving()
 {
-    const int count = int(m_export.files.size());
-    m_saveButton->setText(tr("Save %1 files…").arg(count));
-    m_fileCount->setText(tr("%1 files will be written").arg(count));
-    m_verificationList->show(m_export);
+    if (const auto proceed = std::exchange(m_pendingSave, {}))
+        proceed();
+}
+
+void ExportPage::showExport()
+{
+    m_saveButton->setText(m_export.files.empty() ? tr("Save") : tr("Save %1 files…").arg(m_export.files.size()));
+    m_overview->summary()->setExport(m_export, m_isTried);
+    m_overview->setExport(m_export);
     m_settingsForm->showErrors(m_export);
-    m_summary->setLines(exports::summarizeExport(m_export));
-    m_statusLabel->setText(
-        isTrialFinished() ? tr("Next: save the files.") : tr("The files are tried before they are saved"));
-    m_openFolderButton->hide();
+    m_files->show(exportFileRows(m_export));
+    showFile();
+    const QString next =
+        m_settingsForm->isValid() ? tr("Next: save the files.") : tr("Next: correct the setting that is marked red.");
+    m_statusLabel->setText(m_isTried ? next : tr("The files are tried before they are saved"));
 }
 
 void ExportPage::showFile()
 {
-    const auto* file = m_export.file(m_files->currentId().toStdString());
-    if (!file)
+    if (m_filesPane->isHidden()) // Laying out a long file is slow.
         return;
-    m_fileName->setText(QStringLiteral("%1 — %2").arg(sanitizeLine(file->path), fileChangeSummary(*file)));
-    m_fileView->show(sanitizeLine(file->path), file->lines, file->isGenerated);
-}
-
-void ExportPage::focusFirst()
-{
-    if (m_settingsPane->isVisible())
-        m_settingsForm->targets()->setFocus();
-    else
-        m_fileView->setFocus();
+    const auto* file = m_export.file(m_files->currentId().toStdString());
+    if (!file) {
+        m_fileName->clear();
+        return m_fileView->show({}, {}, true);
+    }
+    const QString path = sanitizeLine(file->path);
+    m_fileName->setText(QStringLiteral("%1 — %2").arg(path, fileChangeSummary(*file)));
+    if (m_fileView->accessibleName() != path || m_fileView->text().toStdString() != deploy::textOf(file->lines))
+        m_fileView->show(path, file->lines, file->isGenerated); // which scrolls to the top
 }
 
 void ExportPage::chooseFolder()
 {
+    if (!isUpToDate()) {
+        m_pendingSave = [this] {
+            if (isVisible() && m_saveButton->isEnabled())
+                chooseFolder();
+        };
+        return;
+    }
     const auto choose = [this] {
         chooseNewFolder(this,
             {.title = tr("Choose an empty folder for %1 files").arg(m_export.files.size()),
-                .initialPath = QStringLiteral("halab-export")},
+                .initialPath = QStringLiteral("halab-export"),
+                .lastFolder = QSettings().value(lastExportFolderKey).toString()},
             [this](const QString& folder) { save(folder); });
     };
     if (!m_export.alertVerdicts.hasLosses())
@@ -170,51 +191,68 @@ void ExportPage::chooseFolder()
 void ExportPage::save(const QString& folder)
 {
     const auto path = folder.toStdString();
+    const auto saveLater = [this, folder] { save(folder); };
+    m_pendingSave = {};
     if (const auto status = checkIsNoInput(path, m_inputPaths); !status)
         return showMessageBox(this, sanitizeText(status.error().toString()));
+    if (!isUpToDate()) {
+        m_pendingSave = saveLater;
+        return;
+    }
+    if (m_export.files.empty() || !m_settingsForm->isValid()) // The page says why.
+        return;
     if (const auto releases = readExportedReleases(path); std::exchange(m_existingReleases, releases) != releases) {
-        const bool hadLosses = m_export.alertVerdicts.hasLosses();
-        regenerate(); // so that the export in that folder is not downgraded
-        if (m_export.files.empty() || (!hadLosses && m_export.alertVerdicts.hasLosses()))
-            return showMessageBox(this,
+        regenerate(false); // so that the export in that folder is not downgraded
+        m_pendingSave = [this, folder, hadLosses = m_export.alertVerdicts.hasLosses()] {
+            if (!m_export.files.empty() && (hadLosses || !m_export.alertVerdicts.hasLosses()))
+                return save(folder);
+            showMessageBox(this,
                 tr("The export in %1 has a newer release, with which alerts are lost. Choose a release, or save again.")
                     .arg(sanitizeLine(folder)));
+        };
+        return;
     }
-    if (!isTrialFinished() && exportFolderState(path) != ExportFolderState::Occupied) {
-        m_pendingSaveFolder = folder;
+    const ExportFolderState state = exportFolderState(path);
+    if (!m_isTried && state != ExportFolderState::Occupied) {
+        m_pendingSave = saveLater;
         return m_trial->start();
     }
-    const auto write = [this, folder, path](bool mayReplace) {
-        const auto saved = saveExport(m_export, path, mayReplace);
-        if (!saved)
-            return showMessageBox(this, sanitizeText(saved.error().toString()));
-        deliverSavedFile(folder);
-        m_statusLabel->setText(sanitizeText(exports::describeNextStep(m_export, "README.md")));
-        if (!hasCapability(Capability::Folders))
-            return showMessageBox(this, tr("The files are in your downloads, as one .zip."));
-        m_openFolderButton->setProperty("folder", folder);
-        m_openFolderButton->setText(tr("Saved. Open the folder"));
-        m_openFolderButton->show();
-        m_openFolderButton->setFocus();
-        auto lines = describePreservedEdits(saved->edits, path);
-        if (!saved->leftovers.empty())
-            lines.push_back(formatText(I18n::tr("Other files in this folder, which are not part of this export: %1"),
-                {convert::joinAbbreviated({saved->leftovers.begin(), saved->leftovers.end()})}));
-        if (!lines.empty())
-            showMessageBox(this, sanitizeText(joined(lines, "\n")));
-    };
-    switch (exportFolderState(path)) {
+    switch (state) {
     case ExportFolderState::Free:
-        return write(false);
+        return write(folder, false);
     case ExportFolderState::HoldsExport:
         return askConfirmation(this, tr("Replace the older export?"),
             tr("%1 already contains an export. HA Lab replaces its own files. Your edits are kept or backed up.")
                 .arg(sanitizeLine(folder)),
-            tr("Replace"), [write] { write(true); });
+            tr("Replace"), [this, folder] { write(folder, true); });
     case ExportFolderState::Occupied:
         return showMessageBox(
             this, tr("%1 already contains other files. Choose an empty folder.").arg(sanitizeLine(folder)));
     }
+}
+
+void ExportPage::write(const QString& folder, bool mayReplace)
+{
+    const auto path = folder.toStdString();
+    const auto saved = saveExport(m_export, path, mayReplace);
+    if (!saved)
+        return showMessageBox(this, sanitizeText(saved.error().toString()));
+    deliverSavedFile(folder);
+    m_statusLabel->setText(sanitizeText(exports::describeNextStep(m_export, "README.md")));
+    if (!hasCapability(Capability::Folders))
+        return showMessageBox(this, tr("The files are in your downloads, as one .zip."));
+    QSettings().setValue(lastExportFolderKey, QFileInfo(folder).absoluteFilePath());
+    m_overview->setSavedFolder(folder);
+    m_openFolderButton->setProperty("folder", folder);
+    m_openFolderButton->setText(tr("Saved. Open the folder"));
+    m_openFolderButton->show();
+    m_openFolderButton->setFocus();
+    auto lines = describePreservedEdits(saved->edits, path);
+    if (!saved->leftovers.empty())
+        lines.push_back(formatText(I18n::tr("Other files in this folder, which are not part of this export: %1"),
+            {convert::joinAbbreviated({saved->leftovers.begin(), saved->leftovers.end()})}));
+    if (!lines.empty())
+        showMessageBox(this, sanitizeText(joined(lines, "\n")));
 }
 
 } // namespace halab::app

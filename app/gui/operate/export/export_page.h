@@ -1,7 +1,7 @@
 #pragma once
 
-// The "Export…" page. It previews the files that would run a lab on real servers, tests them in a simulation (the
-// trial) and saves them. The lab is paused meanwhile.
+// The "Export…" page. It generates the files that would run a lab on real servers, tests them in a simulation (the
+// trial), says what to do with them, and saves them. The lab is paused meanwhile.
 
 #include "base/result.h"
 #include "deploy/deployment.h"
@@ -9,22 +9,25 @@
 
 #include <QWidget>
 
+#include <functional>
+#include <memory>
+
 class QBoxLayout;
 class QFrame;
 class QPushButton;
+class QScrollArea;
 class QToolButton;
 
 namespace halab::app {
 
 class ElidedLabel;
+class ExportGenerator;
+class ExportOverview;
 class ExportSettingsForm;
-class ExportSummaryView;
 class ExportTrial;
 class PairList;
-class VerificationList;
 class AnnotatedFileView;
 class TabStrip;
-class WrapLabel;
 
 class ExportPage : public QWidget {
     Q_OBJECT
@@ -36,14 +39,16 @@ public:
     bool showDeployment(const QString& title, Result<deploy::Deployment> deployment);
     /// Sets the files and folders from which the deployment was read. save() refuses to replace them.
     void setInputPaths(const std::vector<std::string>& paths) { m_inputPaths = paths; }
-    /// Focuses the list of export targets, or the file view if the list is hidden.
+    /// Shows the overview, and focuses the list of export targets if that is beside it.
     void focusFirst();
     /// Asks for a folder and saves the export into it. If alerts are lost, first asks whether the user accepts that.
     void chooseFolder();
-    /// Writes the exported files to `folder` once the simulated test of the export has finished. Asks before replacing
-    /// an older export. Refuses a folder that holds only other files.
+    /// Writes the files for the current settings to `folder`, once they are generated and tried. A change of the
+    /// settings before then cancels it. Asks before replacing an older export. Refuses a folder with only other files.
     void save(const QString& folder);
-    bool isTrialFinished() const { return !m_export.outcomes.empty(); }
+    /// Returns true if the page shows the result of the current settings.
+    bool isUpToDate() const;
+    bool isTrialFinished() const { return m_isTried; }
 
     /// Returns the view of the selected file.
     AnnotatedFileView* text() const { return m_fileView; }
@@ -59,42 +64,50 @@ protected:
 
 private:
     QFrame* makeTopBar();
-    QWidget* makeSettingsPane();
+    QWidget* makeFilesPane();
     QWidget* makeFileHeader();
     QFrame* makeStatusBar();
-    /// Generates the files in memory from the current settings.
-    void regenerate();
-    void showSummary();
+    /// Starts to generate the files in memory from the current settings.
+    void regenerate(bool isTyped);
+    void onGenerated(const Result<exports::ExportResult>& generated);
     void onTrialFinished(const exports::ExportResult& result);
+    /// Continues a save that has waited for the files or for their trial.
+    void resumeSaving();
+    void write(const QString& folder, bool mayReplace);
+    void showExport();
     void showFile();
+    void scrollToSelectedFile();
+    void showLine(const exports::ExportedLine& line);
+    void showSetting(const exports::MissingValue& value);
     void updateLayout();
     void applyTheme();
 
-    deploy::Deployment m_deployment;
-    exports::ExportResult m_export;
+    std::shared_ptr<const deploy::Deployment> m_deployment;
+    exports::ExportResult m_export; ///< Of earlier settings, unless isUpToDate().
+    bool m_isTried = false; ///< True if m_export is up to date, and has the result of its trial.
     exports::ReleaseChoice m_existingReleases; ///< Those of the export in the folder that was last chosen.
     std::vector<std::string> m_inputPaths;
-    QString m_pendingSaveFolder; ///< The folder to save to once the simulated test of the export finishes.
+    std::function<void()> m_pendingSave; ///< See resumeSaving().
+    ExportGenerator* m_generator = nullptr;
 
     QToolButton* m_backButton = nullptr;
     ElidedLabel* m_subtitle = nullptr;
     QPushButton* m_saveButton = nullptr;
     QToolButton* m_themeButton = nullptr;
-    /// The tabs that switch between the page's sections in a small window, which shows only one section at a time.
+    /// Switches between the overview and the files. In a narrow window, the settings have a tab, too.
     TabStrip* m_tabs = nullptr;
-    QBoxLayout* m_row = nullptr;
-    QWidget* m_settingsPane = nullptr;
+    QScrollArea* m_settingsPane = nullptr;
     ExportSettingsForm* m_settingsForm = nullptr;
-    WrapLabel* m_fileCount = nullptr;
+    ExportOverview* m_overview = nullptr;
+    QWidget* m_filesPane = nullptr;
+    QBoxLayout* m_filesRow = nullptr;
+    QScrollArea* m_fileListPane = nullptr;
     PairList* m_files = nullptr;
-    QWidget* m_fileBox = nullptr;
     ElidedLabel* m_fileName = nullptr;
     TabStrip* m_viewModeTabs = nullptr;
     AnnotatedFileView* m_fileView = nullptr;
-    VerificationList* m_verificationList = nullptr;
     ExportTrial* m_trial = nullptr;
     ElidedLabel* m_statusLabel = nullptr;
-    ExportSummaryView* m_summary = nullptr;
     QToolButton* m_openFolderButton = nullptr; ///< opens the folder that was saved to
 };
 

@@ -2,17 +2,19 @@
 
 #include "gui/kit/theme/shapes.h"
 #include "gui/kit/theme/theme.h"
+#include "gui/kit/widgets/layout_flush.h"
 #include "gui/kit/widgets/tab_strip.h"
+#include "gui/kit/widgets/text/display_text.h"
 #include "gui/kit/widgets/text/elided_label.h"
 #include "gui/kit/widgets/widget_factories.h"
-#include "gui/kit/widgets/wrap_label.h"
 #include "gui/operate/export/annotated_file_view.h"
+#include "gui/operate/export/export_generator.h"
+#include "gui/operate/export/export_overview.h"
 #include "gui/operate/export/export_page.h"
 #include "gui/operate/export/export_settings_form.h"
-#include "gui/operate/export/export_summary_view.h"
 #include "gui/operate/export/export_trial.h"
+#include "gui/operate/export/missing_value_list.h"
 #include "gui/operate/export/pair_list.h"
-#include "gui/operate/export/verification_list.h"
 
 #include <QClipboard>
 #include <QDesktopServices>
@@ -20,6 +22,7 @@
 #include <QPushButton>
 #include <QResizeEvent>
 #include <QScrollArea>
+#include <QScrollBar>
 #include <QShortcut>
 #include <QToolButton>
 #include <QUrl>
@@ -29,13 +32,28 @@ namespace halab::app {
 
 namespace {
 
-/// Sizes of the export page, in multiples of the font size. Below exportWideWidthMin, the settings and the verification
-/// commands each get their own tab. Below exportTallHeightMin, the verification commands get their own tab.
-constexpr int exportWideWidthMin = 76, exportTallHeightMin = 50, settingsPaneWidth = 27, verificationListHeight = 15,
-              trialBarWidth = 8;
+/// Sizes of the export page, in multiples of the font size. Below exportWideWidthMin, the settings get their own tab,
+/// and the list of files moves above the file.
+constexpr int exportWideWidthMin = 76, settingsPaneWidth = 27, fileListHeight = 9, trialBarWidth = 8;
 
-const QString settingsTabId = QStringLiteral("questions"), fileTabId = QStringLiteral("file"),
-              verificationTabId = QStringLiteral("proof");
+const QString overviewTabId = QStringLiteral("overview"), settingsTabId = QStringLiteral("questions"),
+              fileTabId = QStringLiteral("file");
+
+/// Returns a scroll area that shows `content` at the top of a panel.
+QScrollArea* makeExportSidePane(QWidget* content, QWidget* parent)
+{
+    auto* scroll = new QScrollArea(parent);
+    scroll->setWidgetResizable(true);
+    scroll->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
+    auto* panel = new QFrame(scroll);
+    panel->setObjectName(QStringLiteral("guidePanel"));
+    auto* column = new QVBoxLayout(panel);
+    column->setContentsMargins(16, 12, 16, 12);
+    column->addWidget(content);
+    column->addStretch(1);
+    scroll->setWidget(panel);
+    return scroll;
+}
 
 } // namespace
 
@@ -52,31 +70,22 @@ ExportPage::ExportPage(QWidget* parent)
     m_tabs->setAccessibleName(tr("Parts of this page"));
     m_tabs->setContentsMargins(14, 0, 14, 0);
     column->addWidget(m_tabs);
-    m_row = new QHBoxLayout;
-    m_row->setSpacing(0);
-    m_row->addWidget(makeSettingsPane());
-    auto* middle = new QVBoxLayout;
-    middle->setSpacing(0);
-    m_fileBox = new QWidget(this);
-    auto* file = new QVBoxLayout(m_fileBox);
-    file->setContentsMargins(0, 0, 0, 0);
-    file->setSpacing(0);
-    m_summary = new ExportSummaryView(m_fileBox);
-    file->addWidget(m_summary);
-    file->addWidget(makeHairline(m_fileBox));
-    file->addWidget(makeFileHeader());
-    file->addWidget(makeHairline(m_fileBox));
-    m_fileView = new AnnotatedFileView(m_fileBox);
-    file->addWidget(m_fileView, 1);
-    m_verificationList = new VerificationList(this);
-    middle->addWidget(m_fileBox, 1);
-    middle->addWidget(m_verificationList);
-    m_row->addLayout(middle, 1);
-    column->addLayout(m_row, 1);
+    column->addWidget(makeHairline(this));
+    m_settingsForm = new ExportSettingsForm(this);
+    auto* row = new QHBoxLayout;
+    row->setSpacing(1);
+    row->addWidget(m_settingsPane = makeExportSidePane(m_settingsForm, this), 1);
+    row->addWidget(m_overview = new ExportOverview(this), 1);
+    row->addWidget(m_filesPane = makeFilesPane(), 1);
+    column->addLayout(row, 1);
     column->addWidget(makeStatusBar());
 
+    m_generator = new ExportGenerator([this](const auto& generated) { onGenerated(generated); }, this);
     connect(m_settingsForm, &ExportSettingsForm::changed, this, &ExportPage::regenerate);
+    connect(m_overview->missingValues(), &MissingValueList::settingRequested, this, &ExportPage::showSetting);
+    connect(m_overview->missingValues(), &MissingValueList::lineRequested, this, &ExportPage::showLine);
     connect(m_files, &PairList::selectedByUser, this, &ExportPage::showFile);
+    connect(m_files, &PairList::selectedByUser, this, &ExportPage::scrollToSelectedFile);
     connect(m_tabs, &TabStrip::currentChanged, this, &ExportPage::updateLayout);
     connect(m_viewModeTabs, &TabStrip::currentChanged, this,
         [this](const QString& id) { m_fileView->setReasonsShown(id == QStringLiteral("reasons")); });
@@ -85,8 +94,12 @@ ExportPage::ExportPage(QWidget* parent)
             this, action);
     };
     addShortcut(QKeySequence::Save, [this] { m_saveButton->click(); });
-    addShortcut(Qt::Key_F8, [this] { m_fileView->goToAnnotation(1); });
-    addShortcut(Qt::SHIFT | Qt::Key_F8, [this] { m_fileView->goToAnnotation(-1); });
+    const auto goToAnnotation = [this](int direction) {
+        m_tabs->setCurrent(fileTabId);
+        m_fileView->goToAnnotation(direction);
+    };
+    addShortcut(Qt::Key_F8, [goToAnnotation] { goToAnnotation(1); });
+    addShortcut(Qt::SHIFT | Qt::Key_F8, [goToAnnotation] { goToAnnotation(-1); });
     addShortcut(Qt::Key_Escape, [this] { Q_EMIT backRequested(); });
     connect(&Theme::instance(), &Theme::changed, this, &ExportPage::applyTheme);
     applyTheme();
@@ -122,35 +135,27 @@ QFrame* ExportPage::makeTopBar()
     return bar;
 }
 
-QWidget* ExportPage::makeSettingsPane()
+QWidget* ExportPage::makeFilesPane()
 {
-    auto* scroll = new QScrollArea(this);
-    scroll->setWidgetResizable(true);
-    scroll->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
-    auto* panel = new QFrame(scroll);
-    panel->setObjectName(QStringLiteral("guidePanel"));
-    auto* column = new QVBoxLayout(panel);
-    column->setContentsMargins(16, 12, 16, 12);
-    column->setSpacing(8);
-    m_settingsForm = new ExportSettingsForm(panel);
-    column->addWidget(m_settingsForm);
-    column->addSpacing(4);
-    column->addWidget(makeHairline(panel));
-    m_fileCount = new WrapLabel(panel);
-    m_fileCount->setProperty("role", "section");
-    column->addWidget(m_fileCount);
-    m_files = new PairList(tr("Files"), panel);
+    auto* pane = new QWidget(this);
+    m_files = new PairList(tr("Files"), pane);
     m_files->setObjectName(QStringLiteral("exportFiles"));
-    column->addWidget(m_files);
-    column->addStretch(1);
-    scroll->setWidget(panel);
-    m_settingsPane = scroll;
-    return scroll;
+    m_filesRow = new QHBoxLayout(pane);
+    m_filesRow->setContentsMargins(0, 0, 0, 0);
+    m_filesRow->setSpacing(1);
+    m_filesRow->addWidget(m_fileListPane = makeExportSidePane(m_files, pane));
+    auto* file = new QVBoxLayout;
+    file->setSpacing(0);
+    m_filesRow->addLayout(file, 1);
+    file->addWidget(makeFileHeader());
+    file->addWidget(makeHairline(pane));
+    file->addWidget(m_fileView = new AnnotatedFileView(pane), 1);
+    return pane;
 }
 
 QWidget* ExportPage::makeFileHeader()
 {
-    auto* header = new QFrame(m_fileBox);
+    auto* header = new QFrame(this);
     header->setObjectName(QStringLiteral("canvasBar"));
     auto* row = new QHBoxLayout(header);
     row->setContentsMargins(18, 8, 14, 8);
@@ -202,29 +207,62 @@ void ExportPage::resizeEvent(QResizeEvent* event)
     updateLayout();
 }
 
-/// Shows all sections together if there is space, and as tabs otherwise.
+void ExportPage::focusFirst()
+{
+    m_tabs->setCurrent(overviewTabId);
+    m_overview->verticalScrollBar()->setValue(0);
+    if (m_settingsPane->isVisible())
+        m_settingsForm->targets()->setFocus();
+    else
+        m_overview->setFocus();
+}
+
+void ExportPage::showSetting(const exports::MissingValue& value)
+{
+    QWidget* field = m_settingsForm->supplyValue(value);
+    if (m_settingsPane->isHidden() && value.isSampleTarget) // There is nothing left to enter.
+        return m_overview->setFocus();
+    if (m_settingsPane->isHidden())
+        m_tabs->setCurrent(settingsTabId);
+    flushLayoutRequests();
+    field->setFocus(Qt::ShortcutFocusReason);
+    m_settingsPane->ensureWidgetVisible(field);
+}
+
+void ExportPage::showLine(const exports::ExportedLine& line)
+{
+    m_files->setCurrent(sanitizeLine(line.file));
+    m_tabs->setCurrent(fileTabId);
+    flushLayoutRequests();
+    scrollToSelectedFile();
+    m_fileView->selectLine(line.line - 1);
+}
+
+void ExportPage::scrollToSelectedFile()
+{
+    const QPoint row = m_files->visualItemRect(m_files->currentItem()).center();
+    m_fileListPane->ensureVisible(0, m_files->mapToParent(row).y(), 0, 2 * Theme::letter());
+}
+
 void ExportPage::updateLayout()
 {
     const int fontSize = Theme::letter();
-    const bool isWide = width() >= exportWideWidthMin * fontSize, isTall = height() >= exportTallHeightMin * fontSize;
-    QList<TabStrip::Tab> tabs;
+    const bool isWide = width() >= exportWideWidthMin * fontSize;
+    QList<TabStrip::Tab> tabs{{.id = overviewTabId, .title = tr("Overview")}, {.id = fileTabId, .title = tr("Files")}};
     if (!isWide)
-        tabs.append({.id = settingsTabId, .title = tr("Settings")});
-    tabs.append({.id = fileTabId, .title = tr("Files")});
-    if (!isTall || !isWide)
-        tabs.append({.id = verificationTabId, .title = tr("Install and verify")});
+        tabs.insert(1, {.id = settingsTabId, .title = tr("Settings")});
     m_tabs->setTabs(tabs);
-    m_tabs->setVisible(tabs.size() > 1);
     const auto current = m_tabs->current();
-    m_settingsPane->setVisible(isWide || current == settingsTabId);
-    m_fileBox->setVisible(current == fileTabId);
-    m_verificationList->setVisible((isWide && isTall) || current == verificationTabId);
-    m_row->setStretch(0, isWide ? 0 : 1);
-    m_row->setStretch(1, isWide || current != settingsTabId ? 1 : 0);
-    m_settingsPane->setMinimumWidth(isWide ? settingsPaneWidth * fontSize : 0);
-    m_settingsPane->setMaximumWidth(isWide ? settingsPaneWidth * fontSize : QWIDGETSIZE_MAX);
-    m_verificationList->setMinimumHeight(isWide && isTall ? verificationListHeight * fontSize : 0);
-    m_verificationList->setMaximumHeight(isWide && isTall ? verificationListHeight * fontSize : QWIDGETSIZE_MAX);
+    m_settingsPane->setVisible(current == (isWide ? overviewTabId : settingsTabId));
+    m_overview->setVisible(current == overviewTabId);
+    m_filesPane->setVisible(current == fileTabId);
+    m_filesRow->setDirection(isWide ? QBoxLayout::LeftToRight : QBoxLayout::TopToBottom);
+    for (QWidget* pane : {m_settingsPane, m_fileListPane}) {
+        pane->setMinimumWidth(isWide ? settingsPaneWidth * fontSize : 0);
+        pane->setMaximumWidth(isWide ? settingsPaneWidth * fontSize : QWIDGETSIZE_MAX);
+    }
+    m_fileListPane->setMaximumHeight(isWide ? QWIDGETSIZE_MAX : fileListHeight * fontSize);
+    showFile();
     m_subtitle->setVisible(isWide);
     m_trial->setFixedSize(trialBarWidth * fontSize, fontSize / 2);
 }

@@ -1,14 +1,15 @@
 #include "gui/operate/export/export_settings_form.h"
 
 #include "base/i18n.h"
+#include "base/text.h"
 #include "export/plan.h"
 #include "gui/kit/theme/theme.h"
+#include "gui/kit/widgets/check_box.h"
 #include "gui/kit/widgets/tab_strip.h"
 #include "gui/kit/widgets/text/display_text.h"
 #include "gui/kit/widgets/wrap_label.h"
 #include "gui/operate/export/pair_list.h"
 
-#include <QCheckBox>
 #include <QGridLayout>
 #include <QLabel>
 #include <QLineEdit>
@@ -109,6 +110,13 @@ ExportSettingsForm::ExportSettingsForm(QWidget* parent)
         tr("Use a service outside your network that warns you when no heartbeat has come for 15 minutes."));
     column->addWidget(m_heartbeatUrlField);
 
+    m_noSamplesBox = new CheckBox(tr("Leave out the lab's sample job"), this);
+    m_noSamplesBox->setObjectName(QStringLiteral("exportNoSamples"));
+    m_noSamplesBox->hide();
+    connect(m_noSamplesBox, &QCheckBox::toggled, this, &ExportSettingsForm::onChoiceChanged);
+    column->addSpacing(6);
+    column->addWidget(m_noSamplesBox);
+
     m_errorLabel = new WrapLabel(this);
     m_errorLabel->setObjectName(QStringLiteral("exportMistake"));
     m_errorLabel->setProperty("role", "error");
@@ -116,10 +124,10 @@ ExportSettingsForm::ExportSettingsForm(QWidget* parent)
     column->addWidget(m_errorLabel);
 
     connect(m_targets, &PairList::selectedByUser, this, [this] { m_isTargetChosen = true; });
-    connect(m_targets, &PairList::selectedByUser, this, &ExportSettingsForm::onInputChanged);
-    connect(m_timings, &TabStrip::currentChanged, this, &ExportSettingsForm::onInputChanged);
+    connect(m_targets, &PairList::selectedByUser, this, &ExportSettingsForm::onChoiceChanged);
+    connect(m_timings, &TabStrip::currentChanged, this, &ExportSettingsForm::onChoiceChanged);
     for (auto* field : {m_nameField, m_namespaceField, m_notificationUrlField, m_heartbeatUrlField})
-        connect(field, &QLineEdit::textChanged, this, &ExportSettingsForm::onInputChanged);
+        connect(field, &QLineEdit::textChanged, this, [this] { Q_EMIT changed(true); });
     showFieldsOfTarget();
 }
 
@@ -134,16 +142,16 @@ void ExportSettingsForm::addReleaseFields()
             tr("Enter a release, or recommended. By default, the export keeps the release in your files."));
         grid->addWidget(makeHeading(program, m_releasesBox), 0, column);
         grid->addWidget(field, 1, column);
-        connect(field, &QLineEdit::textChanged, this, &ExportSettingsForm::onInputChanged);
+        connect(field, &QLineEdit::textChanged, this, [this] { Q_EMIT changed(true); });
         return field;
     };
     m_prometheusReleaseField = addField("exportPrometheusRelease", QStringLiteral("Prometheus"), 0);
     m_alertmanagerReleaseField = addField("exportAlertmanagerRelease", QStringLiteral("Alertmanager"), 1);
     layout()->addWidget(m_releasesBox);
-    m_debian13Box = new QCheckBox(tr("Only for Debian 13"), this);
+    m_debian13Box = new CheckBox(tr("Only for Debian 13"), this);
     m_debian13Box->setObjectName(QStringLiteral("exportDebian13"));
     m_debian13Box->setToolTip(tr("Keeps the settings and receivers that Debian 12 lacks, such as Teams."));
-    connect(m_debian13Box, &QCheckBox::toggled, this, &ExportSettingsForm::onInputChanged);
+    connect(m_debian13Box, &QCheckBox::toggled, this, &ExportSettingsForm::onChoiceChanged);
     layout()->addWidget(m_debian13Box);
 }
 
@@ -163,6 +171,7 @@ void ExportSettingsForm::showFieldsOfTarget()
 
 void ExportSettingsForm::setMachines(const std::vector<exports::ExportedMachine>& machines)
 {
+    m_machines = machines;
     const int count = int(machines.size());
     while (m_machineFields.size() < count) {
         const int number = int(m_machineFields.size());
@@ -171,7 +180,7 @@ void ExportSettingsForm::setMachines(const std::vector<exports::ExportedMachine>
         auto* label = new QLabel(m_machinesBox);
         m_machineGrid->addWidget(label, number, 0);
         m_machineGrid->addWidget(field, number, 1);
-        connect(field, &QLineEdit::textChanged, this, &ExportSettingsForm::onInputChanged);
+        connect(field, &QLineEdit::textChanged, this, [this] { Q_EMIT changed(true); });
         setTabOrder(m_machineFields.isEmpty() ? m_namespaceField : m_machineFields.last(), field);
         m_machineFields << field;
     }
@@ -188,6 +197,26 @@ void ExportSettingsForm::setMachines(const std::vector<exports::ExportedMachine>
         labelAt(row)->setText(name);
         m_machineFields[row]->setAccessibleName(tr("Address of %1").arg(name));
     }
+}
+
+void ExportSettingsForm::setSampleTargets(const std::set<std::string>& addresses)
+{
+    m_noSamplesBox->setVisible(!addresses.empty());
+    m_noSamplesBox->setToolTip(
+        tr("These targets exist only in the lab: %1").arg(sanitizeLine(joined(addresses, ", "))));
+}
+
+QWidget* ExportSettingsForm::supplyValue(const exports::MissingValue& value)
+{
+    using Kind = exports::MissingValue::Kind;
+    if (value.isSampleTarget) {
+        m_noSamplesBox->setChecked(true);
+        return m_noSamplesBox;
+    }
+    if (value.kind != Kind::MachineAddress)
+        return value.kind == Kind::HeartbeatUrl ? m_heartbeatUrlField : m_notificationUrlField;
+    const auto machine = std::ranges::find(m_machines, value.machine, &exports::ExportedMachine::name);
+    return m_machineFields.value(machine - m_machines.begin(), m_machineFields.value(0));
 }
 
 void ExportSettingsForm::suggestTarget(const QString& name)
@@ -226,6 +255,7 @@ exports::ExportOptions ExportSettingsForm::answers() const
     };
     exports::ExportOptions out;
     out.keepLabTimings = m_timings->current() == QStringLiteral("lab");
+    out.keepsSampleJobs = m_noSamplesBox->isHidden() || !m_noSamplesBox->isChecked();
     if (target().needsMachineAddresses)
         for (auto* field : m_machineFields) {
             const auto text = validatedText(field, exports::validateMachineAddress);
@@ -261,10 +291,10 @@ bool ExportSettingsForm::isValid() const
         activeFields(), [](const QLineEdit* field) { return field->accessibleDescription().isEmpty(); });
 }
 
-void ExportSettingsForm::onInputChanged()
+void ExportSettingsForm::onChoiceChanged()
 {
     showFieldsOfTarget();
-    Q_EMIT changed();
+    Q_EMIT changed(false);
 }
 
 void ExportSettingsForm::showErrors(const exports::ExportResult& exported)

@@ -7,6 +7,7 @@
 
 #include <QWidget>
 
+#include <set>
 #include <string>
 #include <vector>
 
@@ -30,6 +31,10 @@ public:
     /// Creates an address field for each machine. The fields are shown only if the selected export platform
     /// needs such addresses.
     void setMachines(const std::vector<exports::ExportedMachine>& machines);
+    /// Offers to leave out the lab's sample targets, if there are any `addresses`.
+    void setSampleTargets(const std::set<std::string>& addresses);
+    /// Returns the field that supplies `value`. For a sample target, also sets that field to leave it out.
+    QWidget* supplyValue(const exports::MissingValue& value);
     /// Selects the target `name`, unless the user has already chosen one.
     void suggestTarget(const QString& name);
     /// Returns the entered settings. Invalid fields are highlighted and treated as empty. An empty machine address
@@ -43,10 +48,11 @@ public:
     PairList* targets() const { return m_targets; }
 
 Q_SIGNALS:
-    void changed();
+    /// `isTyped` is true after a change of a text, which more changes are likely to follow.
+    void changed(bool isTyped);
 
 private:
-    void onInputChanged();
+    void onChoiceChanged();
     void addReleaseFields();
     void showFieldsOfTarget();
     bool isForDebian() const;
@@ -59,6 +65,7 @@ private:
     QLineEdit* m_prometheusReleaseField = nullptr;
     QLineEdit* m_alertmanagerReleaseField = nullptr;
     QCheckBox* m_debian13Box = nullptr;
+    QCheckBox* m_noSamplesBox = nullptr;
     QWidget* m_machinesBox = nullptr;
     QWidget* m_namesBox = nullptr;
     QLineEdit* m_nameField = nullptr;
@@ -66,6 +73,7 @@ private:
     QWidget* m_namespaceHeading = nullptr;
     QGridLayout* m_machineGrid = nullptr;
     QList<QLineEdit*> m_machineFields;
+    std::vector<exports::ExportedMachine> m_machines;
     QLineEdit* m_notificationUrlField = nullptr;
     WrapLabel* m_errorLabel = nullptr;
     QLineEdit* m_heartbeatUrlField = nullptr;

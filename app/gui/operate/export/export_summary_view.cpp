@@ -37,6 +37,19 @@ ExportSummaryView::ExportSummaryView(QWidget* parent)
     m_column->setSpacing(2);
 }
 
+void ExportSummaryView::setExport(const exports::ExportResult& exported, bool isTried)
+{
+    auto lines = exports::summarizeExport(exported);
+    if (!isTried)
+        lines.push_back({.text = tr("HA Lab is trying these files in a simulation…").toStdString()});
+    setLines(lines);
+}
+
+void ExportSummaryView::setMessage(const std::string& text, exports::ExportSummaryLine::Tone tone)
+{
+    setLines({{.tone = tone, .text = text}});
+}
+
 void ExportSummaryView::setLines(const std::vector<exports::ExportSummaryLine>& lines)
 {
     qDeleteAll(findChildren<WrapLabel*>());
@@ -50,6 +63,11 @@ void ExportSummaryView::setLines(const std::vector<exports::ExportSummaryLine>& 
         return label;
     };
     for (const exports::ExportSummaryLine& line : lines) {
+        if (line.listsMissingValues) { // The overview lists them below.
+            if (!line.details.empty())
+                addLabel(joined(line.details, " "), "muted");
+            continue;
+        }
         QLabel* label = addLabel(line.text, labelRoleOf(line.tone));
         if (line.tone == exports::ExportSummaryLine::Tone::Error)
             label->setStyleSheet(QStringLiteral("font-weight: 600"));

@@ -10,18 +10,23 @@ class QVBoxLayout;
 
 namespace halab::app {
 
-/// Shows the summary of an export above its files: what is lost, what is to be filled in, and the result of the trial.
+/// Shows the summary of an export at the top of its overview: what is lost, and the result of the trial.
 class ExportSummaryView : public QFrame {
     Q_OBJECT
 
 public:
     explicit ExportSummaryView(QWidget* parent = nullptr);
 
-    void setLines(const std::vector<exports::ExportSummaryLine>& lines);
+    /// `isTried` is false while the trial of `exported` is still to come.
+    void setExport(const exports::ExportResult& exported, bool isTried);
+    /// Shows why there is no export, or not yet.
+    void setMessage(const std::string& text, exports::ExportSummaryLine::Tone tone);
     /// Returns the shown sentences, one per line.
     QString text() const;
 
 private:
+    void setLines(const std::vector<exports::ExportSummaryLine>& lines);
+
     QVBoxLayout* m_column = nullptr;
 };
 

@@ -2,28 +2,31 @@
 
 #include "export/target.h"
 
-#include <QScrollArea>
-
-class QGridLayout;
-class QPushButton;
+#include <QWidget>
 
 namespace halab::app {
 
-/// Lists the shell commands that install and verify an exported deployment, each next to its expected result.
-class VerificationList : public QScrollArea {
+/// Lists the steps that install or verify an exported deployment: what each does, and its command.
+class VerificationList : public QWidget {
     Q_OBJECT
 
 public:
     explicit VerificationList(QWidget* parent = nullptr);
-    void show(const exports::ExportResult& exported);
-    /// Returns all commands, one per line.
-    QString text() const { return m_text; }
+
+    /// Shows `steps` of the runbook of `exported`. Keeps the widgets of the steps that have not changed.
+    void setSteps(const exports::ExportResult& exported, const std::vector<exports::RunbookStep>& steps);
 
 private:
-    QWidget* m_rows = nullptr;
-    QGridLayout* m_grid = nullptr;
-    QPushButton* m_copyButton = nullptr;
-    QString m_text;
+    struct Row {
+        std::string machines; ///< Empty if the step runs where the one before it does.
+        std::string description, command;
+
+        bool operator==(const Row&) const = default;
+    };
+
+    QWidget* makeRow(const Row& row);
+
+    std::vector<std::pair<Row, QWidget*>> m_rows;
 };
 
 } // namespace halab::app

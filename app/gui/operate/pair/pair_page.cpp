@@ -16,6 +16,7 @@
 #include "gui/operate/pair/pair_picture.h"
 #include "gui/operate/pair/pair_summary_view.h"
 #include "gui/operate/pair/patch_buttons.h"
+#include "pairing/design_patch.h"
 
 #include <QBoxLayout>
 #include <QCheckBox>
@@ -33,6 +34,7 @@ struct PairPage::Outcome {
     pairing::PairResult result = {};
     FilePatch patch = {};
     lab::picture::DiagramSheet sheet = {};
+    std::vector<std::string> omissions = {}; ///< The edits of the design that the patch lacks.
 };
 
 namespace {
@@ -103,6 +105,24 @@ bool isOnOneMachine(const deploy::Deployment& deployment)
     return machines.size() == 1;
 }
 
+/// Returns `files` with the edits of `design`, and adds a sentence to `omissions` for each that has no place in them.
+std::shared_ptr<OwnFiles> withDesignEdits(
+    std::shared_ptr<OwnFiles> files, const lab::ClusterDesign& design, std::vector<std::string>& omissions)
+{
+    const auto edits = pairing::makePatchWithoutReplicas(files->input(), design);
+    if (edits)
+        omissions = edits->omissions;
+    if (edits && edits->files.empty())
+        return files;
+    auto edited = edits ? files->withTexts(edits->files) : tl::unexpected(edits.error());
+    if (edited)
+        return std::make_shared<OwnFiles>(std::move(*edited));
+    omissions = {PairPage::tr("Your edits in the window, because of this error: %1")
+                     .arg(QString::fromStdString(edited.error().toString()))
+                     .toStdString()};
+    return files;
+}
+
 } // namespace
 
 PairPage::PairPage(QWidget* parent)
@@ -133,6 +153,9 @@ PairPage::PairPage(QWidget* parent)
     m_side->addWidget(m_form = makeForm(panel));
     m_side->addWidget(m_status = new WrapLabel(panel));
     m_status->setObjectName(QStringLiteral("pairStatus"));
+    m_side->addWidget(m_omissions = new WrapLabel(panel));
+    m_omissions->setObjectName(QStringLiteral("pairOmissions"));
+    m_omissions->setProperty("role", "pending");
     m_side->addStretch(1);
     scroll->setWidget(panel);
     m_body = new QHBoxLayout;
@@ -238,6 +261,7 @@ void PairPage::showFiles(std::shared_ptr<OwnFiles> opened, std::shared_ptr<OwnFi
     }
     m_opened = std::move(opened);
     m_current = std::move(current);
+    m_design.reset();
     m_subtitle->setText(sanitizeLine(m_opened->title()));
     const auto selected = convert::selectDeployment(m_current->input());
     const deploy::Deployment& deployment = selected ? selected->deployment : m_current->deployment();
@@ -248,6 +272,12 @@ void PairPage::showFiles(std::shared_ptr<OwnFiles> opened, std::shared_ptr<OwnFi
     showOutcome({});
     scheduleUpdate();
     (m_machines->isHidden() ? static_cast<QWidget*>(m_heartbeat) : m_sameMachine)->setFocus();
+}
+
+void PairPage::setDesign(const lab::ClusterDesign& design)
+{
+    m_design = std::make_shared<const lab::ClusterDesign>(design);
+    scheduleUpdate();
 }
 
 void PairPage::scheduleUpdate()
@@ -271,8 +301,12 @@ void PairPage::startUpdate()
         options.kinds = {deploy::ServerKind::Alertmanager};
     if (const auto valid = pairing::validateOptions(options); !valid)
         return showStatus(sanitizeLine(valid.error().message), "error");
+    if (!m_design)
+        return;
     m_isWanted = std::make_shared<std::atomic<bool>>(true);
-    const auto work = [opened = m_opened, current = m_current, options, isWanted = m_isWanted] {
+    const auto work = [opened = m_opened, repaired = m_current, design = m_design, options, isWanted = m_isWanted] {
+        std::vector<std::string> omissions;
+        const auto current = withDesignEdits(repaired, *design, omissions);
         Outcome out{
             pairing::makePair(current->input(), options, [&](std::size_t, std::size_t) { return isWanted->load(); })};
         if (!out.result.problem.empty() || !*isWanted)
@@ -283,6 +317,7 @@ void PairPage::startUpdate()
         if (!patch)
             return Outcome{{.problem = patch.error().toString()}};
         out.patch = std::move(*patch);
+        out.omissions = std::move(omissions);
         out.sheet = buildPairSheet(out.result);
         return out;
     };
@@ -298,6 +333,8 @@ void PairPage::showOutcome(const Outcome& outcome)
     const bool works = result.problem.empty();
     auto reasons = result.reasons;
     showStatus(sanitizeText(works ? result.headline : result.problem), works ? "" : "error");
+    m_omissions->setText(tr("Not in the patch:") + sanitizeText("\n• " + joined(outcome.omissions, "\n• ")));
+    m_omissions->setVisible(!outcome.omissions.empty());
     m_picture->setSheet(outcome.sheet);
     const bool isFinishedPair = works && !result.headline.empty() && outcome.patch.files.empty();
     m_fileList->setVisible(!isFinishedPair);

@@ -15,6 +15,10 @@ class QCheckBox;
 class QLineEdit;
 class QRadioButton;
 
+namespace halab::lab {
+struct ClusterDesign;
+}
+
 namespace halab::app {
 
 class AnnotatedFileView;
@@ -29,8 +33,10 @@ public:
     explicit PairPage(QWidget* parent);
     ~PairPage() override;
 
-    /// `current` is `opened` with the repairs that the user has chosen.
+    /// `current` is `opened` with the repairs that the user has chosen. The patch waits for setDesign().
     void showFiles(std::shared_ptr<OwnFiles> opened, std::shared_ptr<OwnFiles> current);
+    /// Sets the cluster as the user has edited it in the window. The patch has these edits, or names those it lacks.
+    void setDesign(const lab::ClusterDesign& design);
 
 Q_SIGNALS:
     void backRequested();
@@ -51,6 +57,7 @@ private:
     void showStatus(const QString& text, const char* role);
 
     std::shared_ptr<OwnFiles> m_opened, m_current;
+    std::shared_ptr<const lab::ClusterDesign> m_design;
     std::shared_ptr<std::atomic<bool>> m_isWanted = std::make_shared<std::atomic<bool>>(); ///< false cancels the work.
     bool m_savesSteps = false; ///< True if the shown patch has the file with the steps of the rollout.
     QTimer m_updateTimer;
@@ -61,7 +68,7 @@ private:
     QRadioButton *m_sameMachine = nullptr, *m_secondMachine = nullptr;
     QCheckBox* m_onlyAlertmanager = nullptr;
     QLineEdit *m_firstAddress = nullptr, *m_secondAddress = nullptr, *m_heartbeat = nullptr;
-    WrapLabel *m_status = nullptr, *m_fileList = nullptr;
+    WrapLabel *m_status = nullptr, *m_omissions = nullptr, *m_fileList = nullptr;
     PairPicture* m_picture;
     AnnotatedFileView* m_diff;
 };

@@ -52,10 +52,9 @@ void ExportChooser::fillMenu()
     });
     menu->addSeparator();
     for (const auto& recent : RecentClusters::openable().mid(0, recentClustersMax))
-        menu->addAction(sanitizeLabel(recent.title + QStringLiteral(" · ") + recent.summary), this,
-            [recent, exportCounts, exportPaths] {
-                recent.paths.isEmpty() ? exportCounts(recent.counts) : exportPaths(recent.paths);
-            });
+        menu->addAction(sanitizeLabel(recent.caption()), this, [recent, exportCounts, exportPaths] {
+            recent.paths.isEmpty() ? exportCounts(recent.counts) : exportPaths(recent.paths);
+        });
 }
 
 } // namespace halab::app

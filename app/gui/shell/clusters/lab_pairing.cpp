@@ -1,14 +1,19 @@
 #include "gui/shell/clusters/lab_pairing.h"
 
+#include "gui/inspector/configuration/configuration_page.h"
+#include "gui/inspector/panel/inspector_panel.h"
 #include "gui/kit/widgets/message.h"
 #include "gui/kit/widgets/text/display_text.h"
 #include "gui/operate/cluster/cluster_panel.h"
 #include "gui/operate/cluster/cluster_start.h"
 #include "gui/operate/pair/pair_page.h"
+#include "gui/session/lab_controller.h"
 #include "gui/shell/clusters/cluster_tools.h"
+#include "gui/shell/clusters/side_panel.h"
 #include "gui/shell/lab_page.h"
 #include "gui/shell/opening/lab_opener.h"
 #include "gui/shell/window_pages.h"
+#include "lab/design_state.h"
 
 #include <memory>
 #include <string>
@@ -48,16 +53,21 @@ PairPage* addPairPage(WindowPages& pages, LabOpener& labs, ClusterPanel* panel)
 
 } // namespace
 
-void connectPairPage(WindowPages& pages, LabOpener& labs)
+void connectPairPage(LabController& controller, WindowPages& pages, LabOpener& labs)
 {
     ClusterPanel* panel = pages.lab()->cluster()->panel();
-    QObject::connect(panel, &ClusterPanel::pairRequested, &pages, [&pages, &labs, panel] {
+    const auto showPage = [&controller, &pages, &labs, panel] {
         auto* page = pages.findChild<PairPage*>();
         if (page == nullptr)
             page = addPairPage(pages, labs, panel);
+        controller.fetchDesign(
+            page, [page](const lab::DesignState& state) { page->setDesign(state.design); },
+            pages.lab()->inspector()->configurationPage()->unsentCommands());
         pages.showOverlay(page);
         page->showFiles(panel->openedFiles(), panel->start().files);
-    });
+    };
+    QObject::connect(panel, &ClusterPanel::pairRequested, &pages,
+        [&pages, showPage] { pages.lab()->cluster()->sidePanel()->resolveForms(showPage); });
 }
 
 } // namespace halab::app

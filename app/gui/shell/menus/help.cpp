@@ -30,7 +30,7 @@ ContextHelp contextHelpOutsideLab(const QWidget* page, const QList<LabInfo>& lab
 {
     if (qobject_cast<const ExportPage*>(page))
         return {.overview = WindowHelp::tr("The configuration files of this lab, adapted to real servers."),
-            .availableActions = WindowHelp::tr("Answer the questions on the left, check the files and save them."),
+            .availableActions = WindowHelp::tr("Answer the questions, save the files, and follow the overview."),
             .currentActivity = WindowHelp::tr("The lab is paused."),
             .nextSteps = WindowHelp::tr("Ctrl+S saves the files. Alt+Left goes back to the lab.")};
     if (qobject_cast<const DrillPage*>(page))

@@ -1,6 +1,7 @@
 #include "gui/kit/platform/files.h"
 
 #include <QDialogButtonBox>
+#include <QDir>
 #include <QFileDialog>
 #include <QLineEdit>
 #include <QPushButton>
@@ -100,7 +101,13 @@ void setDropHandler(QWidget* /*window*/, const PathListCallback& /*onDropped*/) 
 /// an empty folder. The name suggested in `options` is ignored, because it applies only to browser downloads.
 void chooseNewFolder(QWidget* parent, const FileDialogOptions& options, const PathCallback& onChosen)
 {
-    openFileDialog(parent, new NewFolderDialog(parent, options.title), forwardFirstPath(onChosen));
+    auto* dialog = new NewFolderDialog(parent, options.title);
+    // It starts beside the last folder, so that another name does not make a folder inside that one.
+    if (const QFileInfo last(options.lastFolder); last.isAbsolute() && last.dir().exists()) {
+        dialog->setDirectory(last.dir());
+        dialog->selectFile(last.fileName());
+    }
+    openFileDialog(parent, dialog, forwardFirstPath(onChosen));
 }
 
 void deliverSavedFile(const QString& /*path*/) { }
