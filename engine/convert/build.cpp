@@ -103,6 +103,7 @@ ClusterFiles buildCluster(const ClusterCounts& counts)
     setFullPeerLists(nodes);
     for (NodeSpec& node : nodes) {
         lab::useRealIntervals(node);
+        lab::useRecommendedSettings(node);
         lab::useRealAlertLabels(node, deploy::defaultUrgentSeverity);
     }
     const std::string receiver = nodes.front().name;

@@ -2,6 +2,7 @@
 
 #include "alertmanager/options.h"
 #include "prometheus/flags/release_flags.h"
+#include "settings/recommended_settings.h"
 
 #include <algorithm>
 #include <array>
@@ -58,17 +59,25 @@ constexpr auto alertmanagerAnnouncements = std::to_array<ReleaseAnnouncement>({
     {{0, 35, 0}, AnnouncedChange::NewKey, "timeout"}, // Telegram
 });
 
+/// Returns the entry of `lastPatches` for the release `number`, as in base/release_flag.h. There must be one.
+consteval Version lastPatchAmong(std::span<const Version> lastPatches, int number)
+{
+    return *std::ranges::find(lastPatches, number, [](const Version& last) { return last.major * 100 + last.minor; });
+}
+
 ReleaseHistory releaseHistoryOf(ServerKind kind)
 {
     if (kind == ServerKind::Prometheus)
         return {.lastPatches = prometheusPatches,
             .announcements = prometheusAnnouncements,
             .newestWithNotes = {3, 15, 1},
-            .recommended = {{3, 13, 5}, "the release with long-term support"}};
+            .recommended = {lastPatchAmong(prometheusPatches, recommended::prometheusRelease),
+                "the release with long-term support"}};
     return {.lastPatches = alertmanagerPatches,
         .announcements = alertmanagerAnnouncements,
         .newestWithNotes = {0, 35, 1},
-        .recommended = {{0, 34, 2}, "the last patch of the newest release that HA Lab simulates"}};
+        .recommended = {lastPatchAmong(alertmanagerPatches, recommended::alertmanagerRelease),
+            "the last patch of the newest release that HA Lab simulates"}};
 }
 
 } // namespace

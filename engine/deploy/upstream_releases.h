@@ -31,7 +31,7 @@ extern const UpstreamBundle stackChart, prometheusOperator, debian12, debian13;
 /// The tag of the image that stands in for a lab's receiver.
 extern const std::string_view busyboxTag;
 
-/// The release that an export takes if its input names none.
+/// The last patch of the release in settings/recommended_settings.h. An export takes it if its input names none.
 struct RecommendedRelease {
     Version version;
     std::string_view reason; ///< Continues the sentence "It is".

@@ -33,11 +33,16 @@ deploy::Version oldestVersionForPair(deploy::ServerKind kind)
                                                   : deploy::Version{.minor = 26};
 }
 
+ExportRelease recommendedReleaseOf(deploy::ServerKind kind)
+{
+    return {.kind = kind, .version = deploy::recommendedRelease(kind).version};
+}
+
 /// Returns the patch release behind a node's --like, which names only "2.53".
 std::optional<deploy::Version> emulatedPatchVersionOf(const deploy::DeployedServer& node)
 {
     const int number = ExportRelease{.version = node.version.value_or(deploy::Version{})}.number();
-    if (node.version && number >= ExportRelease{.version = deploy::recommendedRelease(node.kind).version}.number())
+    if (node.version && number >= recommendedReleaseOf(node.kind).number())
         return deploy::lastPatchOf(node.kind, *node.version).value_or(*node.version);
     const std::string version(node.kind == deploy::ServerKind::Prometheus
             ? prometheus::closestRelease(number).version
@@ -87,7 +92,7 @@ std::string findNewerSetting(const deploy::DeployedServer& server, const ExportR
     const auto key = main != nullptr ? loadInRelease(main->document.text, release, false).unknownKey : std::nullopt;
     if (!key)
         return {};
-    const ExportRelease newest{.kind = server.kind, .version = deploy::recommendedRelease(server.kind).version};
+    const ExportRelease newest = recommendedReleaseOf(server.kind);
     const auto other = loadInRelease(main->document.text, newest, false).unknownKey;
     return other && other->line == key->line ? "" : key->key;
 }
@@ -123,6 +128,11 @@ std::string ExportRelease::name() const
     return lint::kindName(kind, 1) + " " + releaseText(number());
 }
 
+bool ExportRelease::isOutdated() const
+{
+    return !isDebianBuild() && source != Source::User && number() < recommendedReleaseOf(kind).number();
+}
+
 std::string ExportRelease::explainChoice() const
 {
     const std::string subject = lint::kindName(kind, 1) + " " + imageTag() + " is ";
@@ -130,10 +140,14 @@ std::string ExportRelease::explainChoice() const
         return subject + std::string(deploy::recommendedRelease(kind).reason) +
             ". The newest that HA Lab knows of is " + deploy::formatImageTag(deploy::newestPublishedVersion(kind)) +
             ".";
-    return subject +
-        (source == Source::Input         ? "the release in your input."
-                : source == Source::User ? "the release that you asked for."
-                                         : "the release of the export that this one replaces.");
+    const std::string origin = source == Source::Input ? "the release in your input."
+        : source == Source::Design                     ? "the release that the servers of the design have."
+        : source == Source::User                       ? "the release that you asked for."
+                                                       : "the release of the export that this one replaces.";
+    if (!isOutdated())
+        return subject + origin;
+    return subject + origin + " HA Lab recommends the newer " + recommendedReleaseOf(kind).name() +
+        ". To get it, export again with `--" + programName(kind) + "-release=recommended`.";
 }
 
 ExportRelease debianReleaseOf(deploy::ServerKind kind, bool isDebian13)
@@ -147,7 +161,7 @@ Result<deploy::Version> parseExportVersion(deploy::ServerKind kind, const std::s
 {
     static const Regex numbers = *Regex::compileAnchored(R"(v?\d{1,2}\.\d{1,2}(\.\d{1,3})?)");
     const ExportRelease oldest{.kind = kind, .version = oldestVersionForPair(kind)};
-    const ExportRelease recommended{.kind = kind, .version = deploy::recommendedRelease(kind).version};
+    const ExportRelease recommended = recommendedReleaseOf(kind);
     if (text == "recommended" || text == "newest")
         return recommended.version;
     const auto version = numbers.matches(text) ? deploy::versionOfImage("image:" + text) : std::nullopt;
@@ -184,9 +198,13 @@ ExportRelease chooseRelease(ExportPlan& plan, deploy::ServerKind kind)
                     (plan.inputReleases.needsDebian13 || options.existingReleases.needsDebian13)));
     if (const auto& version = options.releases.of(kind))
         return {.kind = kind, .version = *version, .source = ReleaseSource::User};
-    ExportRelease out{.kind = kind, .version = deploy::recommendedRelease(kind).version};
+    ExportRelease out = recommendedReleaseOf(kind);
     if (const auto& version = plan.inputReleases.of(kind); version && !plan.isLab) {
-        const ExportRelease input{.kind = kind, .version = *version, .source = ReleaseSource::Input};
+        const bool isDesign = std::ranges::any_of(plan.groupOf(kind).members, [](const PlannedServer& member) {
+            return member.server != nullptr && member.server->flag("like") != nullptr;
+        });
+        const ExportRelease input{
+            .kind = kind, .version = *version, .source = isDesign ? ReleaseSource::Design : ReleaseSource::Input};
         const std::string reason = explainUnsuitableRelease(plan.groupOf(kind), input, plan.platform.hasOperator);
         if (reason.empty())
             out = input;
@@ -205,6 +223,11 @@ ExportRelease chooseRelease(ExportPlan& plan, deploy::ServerKind kind)
 std::vector<std::string> listReleaseCaveats(const ExportPlan& plan, const deploy::Deployment& exported)
 {
     std::vector<std::string> out;
+    for (const ServerGroup* group : {&plan.prometheus, &plan.alertmanager})
+        if (const ExportRelease& release = group->release;
+            release.source == ReleaseSource::Design && release.isOutdated())
+            out.push_back(formatText(I18n::tr("The design has %1. HA Lab recommends the newer %2."),
+                {release.name(), recommendedReleaseOf(group->kind).name()}));
     for (const ServerGroup* group : {&plan.prometheus, &plan.alertmanager})
         if (!group->empty() && deploy::isPublished(group->kind, group->release.version) != deploy::Tristate::Yes)
             out.push_back(formatText(I18n::tr("HA Lab does not know %1. Make sure that this image exists."),

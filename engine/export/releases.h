@@ -31,7 +31,8 @@ struct ReleaseChoice {
 /// The release of one program in an export.
 struct ExportRelease {
     enum class Source {
-        Input,
+        Input, ///< An image tag or a resource in the user's files.
+        Design, ///< The release that the servers of a design emulate. It may be a default that nobody chose.
         Default, ///< The input names no release, or one that cannot run the pair.
         ExistingExport, ///< The export that is replaced has a newer release than the input.
         User,
@@ -51,7 +52,9 @@ struct ExportRelease {
     std::string imageTag() const;
     /// Returns a name such as "Prometheus 2.53" or "Debian 12".
     std::string name() const;
-    /// Says why the export has this image. Not for Debian.
+    /// Returns true if the recommended release has a higher minor number, and the user has not asked for this one.
+    bool isOutdated() const;
+    /// Says why the export has this image, and names the recommended one if this is outdated. Not for Debian.
     std::string explainChoice() const;
 };
 
@@ -70,7 +73,8 @@ struct ExportPlan;
 /// Returns the release for the plan's servers of `kind`. Adds a note if it is not that of the input.
 ExportRelease chooseRelease(ExportPlan& plan, deploy::ServerKind kind);
 
-/// Returns sentences about the images and settings of `exported` that are too new for HA Lab to check.
+/// Returns sentences about the outdated releases of a design, and about the images and settings of `exported` that are
+/// too new for HA Lab to check.
 std::vector<std::string> listReleaseCaveats(const ExportPlan& plan, const deploy::Deployment& exported);
 
 /// Returns true unless the server is known or assumed to run Prometheus 2, as a package does.

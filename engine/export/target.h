@@ -84,7 +84,7 @@ struct ExportResult {
     std::vector<UnusedOption> unusedOptions;
     std::vector<std::string> omissionNotes; ///< One note for each part of the deployment that was not exported.
     std::vector<std::string> omittedServices; ///< The other services of a deployment, such as Grafana.
-    std::vector<std::string> releaseCaveats; ///< What HA Lab could not check, because a release is newer than it.
+    std::vector<std::string> releaseCaveats; ///< See listReleaseCaveats().
     std::vector<std::string> changeNotes; ///< How the effective settings differ from those of the input.
     std::vector<lint::CheckFinding> findings; ///< The linter's findings in the exported files.
     /// The errors of the exported files that the input does not have. If there are any, the export has failed.

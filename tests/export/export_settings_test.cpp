@@ -1,5 +1,6 @@
 // Tests that an export keeps the settings and neighbours of its input, or names them, and adds nothing of a simulation.
 
+#include "base/durations.h"
 #include "cluster/design/cluster_design.h"
 #include "convert/cluster.h"
 #include "convert/cluster_nodes.h"
@@ -8,6 +9,7 @@
 #include "deploy/production_pair.h"
 #include "export/documents/summary.h"
 #include "pairing/pair_inputs.h"
+#include "support/design_texts.h"
 #include "support/registry.h"
 
 using namespace halab;
@@ -69,12 +71,45 @@ private Q_SLOTS:
     static void keepsReleaseOfDesign()
     {
         auto files = convert::buildCluster({}).files;
-        replaceAll(files.at("lab.yaml"), "like: 3.5", "like: 2.53");
+        replaceAll(files.at("lab.yaml"), "like: 3.13", "like: 2.53");
         auto design = convert::readLabFiles(files).value();
         design.hasRealIntervals = true;
-        const QString text =
-            allTextOf(exports::exportDeployment(design, *exports::findExportTarget("compose"), {}).value());
-        QVERIFY(text.contains("prom/prometheus:v2.53.3") && text.contains("prom/alertmanager:v0.33.1"));
+        const auto exported = exports::exportDeployment(design, *exports::findExportTarget("compose"), {}).value();
+        const QString text = allTextOf(exported);
+        QVERIFY(text.contains("prom/prometheus:v2.53.3") && text.contains("prom/alertmanager:v0.34.2"));
+        QVERIFY(!text.contains("release in your input"));
+        QVERIFY(
+            text.contains("recommends the newer Prometheus 3.13. To get it") && !text.contains("newer Alertmanager"));
+        QVERIFY(text.contains("--prometheus-release=recommended"));
+        QCOMPARE(joined(exported.releaseCaveats),
+            "The design has Prometheus 2.53. HA Lab recommends the newer Prometheus 3.13.");
+    }
+
+    static void newDesignStartsAsExportOfLab_data()
+    {
+        QTest::addColumn<bool>("startsEmpty");
+        QTest::newRow("Start cluster") << false;
+        QTest::newRow("empty canvas") << true;
+    }
+    /// The export of a lab has the recommended releases and intervals, so a new design must have the same.
+    static void newDesignStartsAsExportOfLab()
+    {
+        QFETCH(const bool, startsEmpty);
+        const auto design = startsEmpty
+            ? makeCompanyDesign()
+            : lab::designOf(convert::loadLabFromFiles(convert::buildCluster({}).files).value());
+        const auto describe = [](const deploy::Deployment& deployment) {
+            const auto releases = exports::releasesOf(deployment);
+            const auto& prometheus = *deployment.serversOfKind(deploy::ServerKind::Prometheus).front()->prometheus;
+            const auto& route = deployment.serversOfKind(deploy::ServerKind::Alertmanager).front()->alertmanager->route;
+            return deploy::formatImageTag(releases.prometheus.value()) +
+                deploy::formatImageTag(releases.alertmanager.value()) +
+                joined(std::array{prometheus.scrapeInterval, prometheus.evaluationInterval, route.groupWait,
+                           route.groupInterval, route.repeatInterval},
+                    " ", [](Duration value) { return formatDuration(value); });
+        };
+        QCOMPARE(describe(convert::makeDesignDeployment(design, "/design")),
+            describe(exports::readExportBack(exportLab("lose-one-prometheus", "compose").value()).deployment));
     }
 
     static void keepsExternalUrlOfEachServer()

@@ -262,6 +262,8 @@ private:
         useRealIntervals(node);
         if (m_change.defaultsVersion > 0)
             useRealAlertLabels(node, findUrgentSeverity(m_design).value_or(deploy::defaultUrgentSeverity));
+        if (m_change.defaultsVersion > 0)
+            useRecommendedSettings(node);
     }
 
     /// Makes each Prometheus send its alerts to each Alertmanager and scrape it, where `server` is one of the two.

@@ -1,12 +1,15 @@
 #include "cluster/design/workshop.h"
 
+#include "base/durations.h"
 #include "base/edit/yaml_editor.h"
+#include "cluster/design/link_settings.h"
 #include "cluster/design/receiver_route.h"
 #include "cluster/nodes/kinds.h"
 #include "cluster/nodes/release.h"
 #include "conf/high_availability/alertmanager.yml.h"
 #include "conf/high_availability/prometheus.yml.h"
 #include "conf/high_availability/rules.yml.h"
+#include "settings/recommended_settings.h"
 
 #include <algorithm>
 
@@ -140,13 +143,29 @@ void useRealIntervals(NodeSpec& node)
     auto file = YamlEditor::open(node.files.at(path), path);
     if (!file)
         return;
-    if (isPrometheus) // With the default of 1m, the replicas' alerts can be more than a minute apart.
-        (void)file->set({"global", "evaluation_interval"}, "30s", {});
-    else
-        for (const auto& [key, value] :
-            {std::pair{"group_wait", "30s"}, {"group_interval", "5m"}, {"repeat_interval", "4h"}})
-            (void)file->replace({"route", key}, value, {});
+    const auto set = [&](const YamlPath& key, Duration value) { (void)file->set(key, formatDuration(value), {}); };
+    if (isPrometheus) {
+        set({"global", "scrape_interval"}, deploy::recommended::scrapeInterval);
+        set({"global", "scrape_timeout"}, deploy::recommended::scrapeTimeout);
+    } else {
+        set({"route", "group_wait"}, deploy::recommended::groupWait);
+        set({"route", "group_interval"}, deploy::recommended::groupInterval);
+        set({"route", "repeat_interval"}, deploy::recommended::repeatInterval);
+    }
     addNodeFile(node, path, edit::textOf(file->lines()));
+}
+
+void useRecommendedSettings(NodeSpec& node)
+{
+    if (node.kind == NodeKind::Alertmanager)
+        setFlagValues(node, "like", {alertmanager::likeFlagValue(deploy::recommended::alertmanagerRelease)});
+    if (node.kind != NodeKind::Prometheus)
+        return;
+    setFlagValues(node, "like", {prometheus::likeFlagValue(deploy::recommended::prometheusRelease)});
+    const std::string member = "evaluation_interval: " + formatDuration(deploy::recommended::evaluationInterval) + "\n";
+    if (auto file = YamlEditor::open(node.files.at(prometheusConfigPath), prometheusConfigPath);
+        file && file->addMembers({"global"}, member, {}))
+        addNodeFile(node, prometheusConfigPath, edit::textOf(file->lines()));
 }
 
 void useRealAlertLabels(NodeSpec& node, const std::string& urgentSeverity)

@@ -22,8 +22,11 @@ NodeSpec workshopNode(NodeKind kind, const std::vector<NodeSpec>& others);
 /// alerts.
 NodeSpec unlinkedWorkshopNode(NodeKind kind, const std::string& name);
 
-/// Replaces the workshop's short notification intervals in a default node with those that suit real servers.
+/// Replaces the workshop's intervals in a default node with those that an export writes.
 void useRealIntervals(NodeSpec& node);
+
+/// Gives a default node the release and the evaluation interval that an export recommends.
+void useRecommendedSettings(NodeSpec& node);
 
 /// Gives the rule of a default node `urgentSeverity`, and makes its route group alerts by their name, too. Otherwise a
 /// pager takes two different alerts for one incident.

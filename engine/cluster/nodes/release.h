@@ -18,7 +18,7 @@ const alertmanager::Traits& alertmanagerReleaseOf(const NodeSpec& node);
 /// neither a Prometheus nor an Alertmanager.
 std::string releaseNameOf(NodeKind kind, const std::vector<std::string>& arguments);
 
-/// Returns the --like flag for a Prometheus or Alertmanager in a user's own cluster, such as "--like=3.5". The flag
+/// Returns the --like flag for a Prometheus or Alertmanager with the workshop's files, such as "--like=3.5". The flag
 /// selects the newest release whose emulation was compared with the real program.
 std::string workshopReleaseFlag(NodeKind kind);
 

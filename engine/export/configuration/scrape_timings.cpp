@@ -1,8 +1,10 @@
 // Replaces the scrape and evaluation intervals that a lab has shortened for the classroom.
 
+#include "base/durations.h"
 #include "base/regex.h"
 #include "export/configuration/reasons.h"
 #include "export/plan.h"
+#include "settings/recommended_settings.h"
 #include "settings/yaml_values.h"
 
 #include <algorithm>
@@ -19,6 +21,9 @@ Status applyProductionScrapeTimings(deploy::YamlEditor& file, const deploy::Depl
     const auto hasShortRange = [](const deploy::ServerFile& rules) {
         return rangeInSeconds.replaceAll(rules.document.text, "") != rules.document.text;
     };
+    const auto replace = [&](const deploy::YamlPath& path, Duration value) {
+        return file.replace(path, formatDuration(value), reasons::scrapeTiming);
+    };
     std::vector<deploy::YamlPath> sections{{"global"}};
     for (std::size_t i = 0; i < yaml::itemsOf(file.at({"scrape_configs"})).size(); ++i)
         sections.push_back(deploy::YamlPath{"scrape_configs"} / i);
@@ -32,10 +37,10 @@ Status applyProductionScrapeTimings(deploy::YamlEditor& file, const deploy::Depl
                     ", because a rule has a range of seconds. Raise both by hand.");
             return {};
         }
-        HALAB_TRY(file.replace(section / "scrape_interval", "30s", reasons::scrapeTiming));
-        HALAB_TRY(file.replace(section / "scrape_timeout", "10s", reasons::scrapeTiming));
+        HALAB_TRY(replace(section / "scrape_interval", deploy::recommended::scrapeInterval));
+        HALAB_TRY(replace(section / "scrape_timeout", deploy::recommended::scrapeTimeout));
         if (isShort(section / "evaluation_interval"))
-            HALAB_TRY(file.replace(section / "evaluation_interval", "30s", reasons::scrapeTiming));
+            HALAB_TRY(replace(section / "evaluation_interval", deploy::recommended::evaluationInterval));
     }
     return {};
 }

@@ -1,5 +1,6 @@
 // The form of a receiver: its service, the files with its secrets, and which alerts it gets.
 #include "alertmanager/config/matcher_parser.h"
+#include "base/durations.h"
 #include "base/file_path.h"
 #include "base/i18n.h"
 #include "base/ranges.h"
@@ -18,6 +19,7 @@
 #include "cluster/design/receiver_route.h"
 #include "cluster/design/secret_stand_ins.h"
 #include "redact/redactor.h"
+#include "settings/recommended_settings.h"
 #include "settings/severities.h"
 
 #include <algorithm>
@@ -360,11 +362,12 @@ Result<ReceiverRouting> chooseRouting(ClusterDesign& design, const FormChange& c
             .matchers = formValue(change.after, "matchers")};
     const auto alert = ensureHeartbeatRule(design);
     HALAB_TRY(alert);
-    // The interval must be longer than the last member's peer wait.
-    const bool isLarge = std::ranges::count(design.nodes, NodeKind::Alertmanager, &NodeSpec::kind) > 4;
+    const auto memberCount = std::size_t(std::ranges::count(design.nodes, NodeKind::Alertmanager, &NodeSpec::kind));
     return ReceiverRouting{.mode = ReceiverRouting::Mode::Instead,
         .matchers = "alertname=\"" + *alert + '"',
-        .routeSettings = std::string("  group_interval: ") + (isLarge ? "5m" : "1m") + "\n  repeat_interval: 5m\n"};
+        .routeSettings =
+            "  group_interval: " + formatDuration(deploy::recommended::heartbeatGroupInterval(memberCount)) +
+            "\n  repeat_interval: " + formatDuration(deploy::recommended::heartbeatRepeatInterval) + "\n"};
 }
 
 Status writeReceiver(ClusterDesign& design, NodeSpec* server, const FormChange& change)
