@@ -9,6 +9,8 @@
 #include "deploy/setups.h"
 #include "export/configuration/heartbeat_routes.h"
 #include "export/configuration/pair_needs.h"
+#include "export/configuration/reasons.h"
+#include "export/configuration/second_receiver.h"
 #include "export/configuration/target_selector.h"
 #include "lint/heartbeats.h"
 #include "pairing/steps.h"
@@ -260,6 +262,42 @@ Result<std::string> formatRoutedRules(
         {servers.severity});
 }
 
+/// Gives the added alert `alert` about failed notifications a second receiver, if the Alertmanagers have one to spare.
+Status routeFailedNotifications(PairDraft& draft, const std::string& alert)
+{
+    const PairMember sender = draft.first(ServerKind::Prometheus);
+    const auto setup = sender->prometheus.value_or(deploy::PrometheusSetup());
+    const auto rule =
+        std::ranges::find(setup.alerts, alert, [](const deploy::AlertRule& own) { return own.name.value; });
+    if (rule == setup.alerts.end())
+        return {};
+    AlertLabels labels = rule->labels;
+    labels.insert({{"alertname", alert}, {exports::integrationLabel, {}}});
+    labels.merge(lint::externalLabelsOf(*sender.server).value_or(AlertLabels()));
+    const auto places = draft.configurations(ServerKind::Alertmanager);
+    HALAB_TRY(places);
+    std::optional<exports::SecondReceiver> added;
+    for (const auto& entry : *places) {
+        const YamlPlace& place = entry.first;
+        const yaml::Node configuration = draft.read(place);
+        const auto second = exports::chooseSecondReceiver(deploy::readRoutes(configuration), labels,
+            exports::findHeartbeatRouting(configuration, setup, exports::chooseHeartbeatName(setup)).receivers);
+        if (!second)
+            continue;
+        const bool knowsMatchers =
+            exports::hasFeature(*entry.second.server, exports::PairFeature::RouteMatchers) == deploy::Tristate::Yes;
+        HALAB_TRY(draft.edit(
+            place, I18n::tr(std::string(exports::reasons::secondReceiver.text).c_str()), [&](edit::YamlEditor& editor) {
+                return exports::addSecondReceiverRoutes(editor, place.path, *second, knowsMatchers);
+            }));
+        added = second;
+    }
+    if (added)
+        draft.note(I18n::tr("If notifications to %1 fail, %2 gets the alert about it, too."),
+            {added->firstReceiver, added->name});
+    return {};
+}
+
 Status addHeartbeatRouteAndRule(PairPlatform& platform)
 {
     PairDraft& draft = platform.draft();
@@ -329,8 +367,14 @@ Status addSelfMonitoring(PairPlatform& platform)
     const auto rules = formatRoutedRules(draft, servers, options);
     HALAB_TRY(rules);
     if (const auto added = addRuleGroup(platform, exports::selfMonitoringName, withDescriptions(*rules), reason);
-        !added)
+        !added) {
         draft.warn(I18n::tr("No rule watches the pair. %1"), {added.error().message});
+        return {};
+    }
+    auto before = draft.checkpoint();
+    const std::string alert = exports::chooseAlertName(exports::failedNotificationsAlert, servers.takenNames);
+    if (!routeFailedNotifications(draft, alert)) // The pair works without these routes, and the drill proposes them.
+        draft.restore(std::move(before));
     return {};
 }
 

@@ -1,9 +1,11 @@
 // Tests what an export and `halab pair` must both know. Each row is asserted for the result of both.
 
+#include "base/edit/yaml_nodes.h"
 #include "base/yaml_access.h"
 #include "deploy/image_user.h"
 #include "deploy/setups.h"
 #include "export/configuration/pair_needs.h"
+#include "export/configuration/second_receiver.h"
 #include "lint/linter.h"
 #include "lint/rule_table.h"
 #include "pairing/pair_inputs.h"
@@ -58,6 +60,17 @@ bool alertNamesAreUnique(const PairedFiles& input)
     return countOf("AlertmanagerAlone") == 1 && countOf("PairAlertmanagerAlone") == 1;
 }
 
+bool failedNotificationsReachBothReceivers(const PairedFiles& input)
+{
+    std::set<std::string> receivers;
+    for (const deploy::DeployedRoute* route :
+        firstServerOf(input, ServerKind::Alertmanager)
+            .alertmanager->matchingRoutes(
+                {{"alertname", exports::failedNotificationsAlert}, {exports::integrationLabel, "webhook"}}))
+        receivers.insert(route->receiver.value);
+    return receivers == std::set<std::string>{"pager", "quay"};
+}
+
 struct PairNeedCase {
     const char* name;
     std::string input;
@@ -88,6 +101,10 @@ const std::vector<PairNeedCase> pairNeedCases{
             "    proxy_url: http://proxy.example.org:3128\nroute:\n"}},
         heartbeatKeepsOnlyProxy},
     {"name of an added alert", "compose", {{"alert: Fog", "alert: AlertmanagerAlone"}}, alertNamesAreUnique},
+    {"receiver of a team", "compose",
+        {{"repeat_interval: 30s}", "receiver: quay}"},
+            {"receivers:\n", "receivers:\n  - {name: quay, webhook_configs: [{url: 'http://quay.example.org/'}]}\n"}},
+        failedNotificationsReachBothReceivers, "continue: true"},
 };
 
 } // namespace
@@ -123,6 +140,48 @@ private Q_SLOTS:
         const auto exported = exports::exportDeployment(doubled, *exports::findExportTarget("compose"), options);
         QVERIFY2(exported, exported ? "" : exported.error().toString().c_str());
         QVERIFY(row.holds(deploy::readDeployment(textsOf(*exported))));
+    }
+
+    static void choosesSecondReceiver_data()
+    {
+        QTest::addColumn<QString>("routes");
+        QTest::addColumn<QString>("expected"); // with a star if the root route must be repeated
+        const auto row = [](const char* name, const QString& routes, const QString& expected) {
+            QTest::newRow(name) << routes << expected;
+        };
+        row("only one receiver", "", "");
+        row("same destination", "{receiver: twin, match: {team: a}}", "");
+        row("another path of the host", "{receiver: path, match: {team: a}}", "path*");
+        row("another host is better", "{receiver: path, match: {team: a}}, {receiver: host, match: {team: b}}",
+            "host*");
+        row("another service is better", "{receiver: path, match: {team: a}}, {receiver: mail, match: {team: b}}",
+            "mail*");
+        row("the default as the second", "{receiver: mail, match: {severity: page}}", "main");
+        row("two services already", "{receiver: mail, continue: true}, {receiver: main}", "");
+        row("added before", "{receiver: mail, match: {integration: webhook}, continue: true}, {receiver: main}", "");
+        row("reaches nobody", "{receiver: nobody, match: {severity: page}}", "");
+        row("no integration", "{receiver: nobody, match: {team: a}}", "");
+        row("heartbeat by its rule", "{receiver: beat, match: {team: a}}", "");
+        row("heartbeat by its name", "{receiver: host, match: {alertname: Watchdog}}", "");
+    }
+    static void choosesSecondReceiver()
+    {
+        QFETCH(const QString, routes);
+        QFETCH(const QString, expected);
+        const auto setup = deploy::readRoutes(
+            yaml::parseResolvedYaml("route: {receiver: main, routes: [" + routes.toStdString() + R"(]}
+receivers:
+- {name: main, webhook_configs: [{url: 'http://a.example/'}]}
+- {name: twin, webhook_configs: [{url: 'http://a.example/'}]}
+- {name: path, webhook_configs: [{url: 'http://a.example/other'}]}
+- {name: host, webhook_configs: [{url: 'http://b.example/'}]}
+- {name: beat, webhook_configs: [{url: 'http://c.example/'}]}
+- {name: mail, email_configs: [{to: crew@example.org}]}
+- {name: nobody}
+)"));
+        const auto second = exports::chooseSecondReceiver(
+            setup, {{"alertname", "Failed"}, {"severity", "page"}, {exports::integrationLabel, ""}}, {"beat"});
+        QCOMPARE(second ? second->name + (second->isFirstDefault ? "*" : "") : "", expected.toStdString());
     }
 
     static void startsBeforeAddressExists_data()

@@ -8,11 +8,13 @@
 #include "export/configuration/heartbeat_routes.h"
 #include "export/configuration/pair_needs.h"
 #include "export/configuration/reasons.h"
+#include "export/configuration/second_receiver.h"
 #include "export/documents/markdown.h"
 #include "export/plan.h"
 #include "export/targets/embedded_yaml.h"
 #include "lint/rules/sending.h"
 #include "lint/server_facts.h"
+#include "settings/recommended_settings.h"
 #include "settings/yaml_values.h"
 
 #include <algorithm>
@@ -29,16 +31,18 @@ using std::chrono::minutes;
 /// A timing setting of Alertmanager's root route, such as group_wait. Holds the production value and the YAML comment
 /// that the export writes for it.
 struct RouteTiming {
-    std::string_view key, productionValue, comment;
+    std::string_view key;
+    Duration productionValue;
+    std::string_view comment;
     deploy::EditReason reason;
 };
 
 constexpr std::array<RouteTiming, 3> routeTimings{{
-    {"group_wait", "30s", "", reasons::groupWait},
-    {"group_interval", "5m",
+    {"group_wait", deploy::recommended::groupWait, "", reasons::groupWait},
+    {"group_interval", deploy::recommended::groupInterval,
         "Longer than the last Alertmanager waits for the others: (Alertmanagers - 1) x --cluster.peer-timeout.",
         reasons::groupInterval},
-    {"repeat_interval", "4h",
+    {"repeat_interval", deploy::recommended::repeatInterval,
         "Shorter than --data.retention (@R@). Then Alertmanager forgets a notification, and sends it again.",
         reasons::repeatInterval},
 }};
@@ -79,7 +83,7 @@ Status applyProductionTimings(deploy::YamlEditor& file, const ExportPlan& plan, 
     const Duration retentionDuration = parseGoDuration(retention).value_or(alertmanager::defaultRetention);
     for (const RouteTiming& timing : routeTimings) {
         const deploy::YamlPath path{"route", std::string(timing.key)};
-        const Duration recommended = *parseDuration(timing.productionValue);
+        const Duration recommended = timing.productionValue;
         const Duration current = durationAt(file, path, recommended);
         const bool exceedsRetention = timing.key == "repeat_interval" && current >= retentionDuration;
         const bool isLabTiming = plan.isLab && current < recommended && current < realisticIntervalMin;
@@ -89,7 +93,7 @@ Status applyProductionTimings(deploy::YamlEditor& file, const ExportPlan& plan, 
         if (isLabTiming && timing.key != "group_wait")
             HALAB_TRY(pinHeartbeatInterval(file, heartbeats, {"route"}, std::string(timing.key),
                 formatDuration(std::max<Duration>(current, minutes{1}))));
-        HALAB_TRY(file.replace(path, timing.productionValue, reason));
+        HALAB_TRY(file.replace(path, formatDuration(recommended), reason));
         if (!timing.comment.empty())
             file.addCommentAbove(path, fillPlaceholders(timing.comment, {{"R", retention}}), reason);
     }
@@ -107,7 +111,8 @@ Status raiseGroupIntervals(deploy::YamlEditor& file, const ExportPlan& plan, con
     const auto longer =
         lengthenGroupInterval(durationAt(file, interval, minutes{5}), plan.alertmanager.size(), peerTimeout);
     if (!isPreserved && file.at(interval) != nullptr && longer)
-        HALAB_TRY(file.replace(interval, plan.isLab ? "5m" : formatDuration(*longer), reasons::groupInterval));
+        HALAB_TRY(file.replace(interval, formatDuration(plan.isLab ? deploy::recommended::groupInterval : *longer),
+            reasons::groupInterval));
     const std::size_t count = file.at(list) != nullptr ? file.at(list)->items.size() : 0;
     for (std::size_t i = 0; i < count; ++i)
         HALAB_TRY(raiseGroupIntervals(file, plan, heartbeats, list / i, peerTimeout));
@@ -125,6 +130,29 @@ Status dropStartTlsInsideTls(deploy::YamlEditor& file, const ExportRelease& rele
             HALAB_TRY(file.addMembers(path, "require_tls: false\n", reasons::implicitTls));
     }
     return {};
+}
+
+/// Gives the added alert about failed notifications a second receiver, if `server` has one to spare.
+Status routeFailedNotifications(deploy::YamlEditor& file, ExportPlan& plan, const deploy::DeployedServer& server,
+    const HeartbeatRouting& heartbeats)
+{
+    if (!server.alertmanager || plan.prometheus.empty() || plan.alertmanager.size() < 2) // the rule is not added
+        return {};
+    const deploy::PrometheusSetup& sender = firstPrometheusSetup(plan);
+    const std::string alert = chooseAlertName(failedNotificationsAlert, listOwnAlertNames(sender));
+    std::map<std::string, std::string> labels{
+        {"alertname", alert}, {"severity", plan.severity}, {integrationLabel, {}}};
+    for (const auto& [name, value] : sender.externalLabels)
+        labels.try_emplace(name, value.value);
+    const auto second = chooseSecondReceiver(*server.alertmanager, labels, heartbeats.receivers);
+    if (!second || file.at({"route", "routes"}) == nullptr) // a merge key may bring the routes
+        return {};
+    addNoteOnce(plan.changeNotes,
+        "Alertmanager: if notifications by " + markdownCode(second->conditions.at(integrationLabel)) + " fail, " +
+            markdownCode(second->name) + " also gets the alert " + markdownCode(alert) + ", because " +
+            markdownCode(second->firstReceiver) + " may be the receiver that fails.");
+    return addSecondReceiverRoutes(file, {}, *second,
+        hasFeature(deploy::ServerKind::Alertmanager, plan.alertmanager.release.version, PairFeature::RouteMatchers));
 }
 
 /// The chart always sets alertmanagerConfigSelector, with which the operator parses the file itself.
@@ -175,6 +203,7 @@ Result<ConfigFiles> buildAlertmanagerFiles(ExportPlan& plan, const deploy::Deplo
         HALAB_TRY(raiseGroupIntervals(
             *file, plan, heartbeats, {"route"}, timeout.value_or(alertmanager::defaultPeerTimeout)));
     }
+    HALAB_TRY(routeFailedNotifications(*file, plan, server, heartbeats));
     HALAB_TRY(connectWebhooks(*file, plan, heartbeats, ownFolder));
     if (plan.platform.isForChart())
         HALAB_TRY(addMissingMembers(*file, yaml::parseResolvedYaml(keysThatTheChartSets), reasons::chartDefault));

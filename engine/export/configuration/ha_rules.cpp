@@ -5,6 +5,7 @@
 #include "base/text.h"
 #include "export/configuration/pair_needs.h"
 #include "export/configuration/rule_tests.h"
+#include "export/configuration/second_receiver.h"
 #include "export/plan.h"
 #include "settings/severities.h"
 
@@ -168,8 +169,7 @@ struct AddedAlertCause {
 constexpr auto addedAlertCauses = std::to_array<AddedAlertCause>({
     {"PrometheusDown", deploy::ServerKind::Prometheus, "up", "1", "0"},
     {"AlertmanagerAlone", deploy::ServerKind::Alertmanager, "alertmanager_cluster_members", "@N@", "@FEWER@"},
-    {"AlertmanagerCannotNotify", deploy::ServerKind::Alertmanager, "alertmanager_notifications_failed_total", "3",
-        "0+1"},
+    {failedNotificationsAlert, deploy::ServerKind::Alertmanager, "alertmanager_notifications_failed_total", "3", "0+1"},
     {"AlertmanagerConfigsDiffer", deploy::ServerKind::Alertmanager, "alertmanager_config_hash", "7", "8"},
     {"AlertmanagerReloadFailed", deploy::ServerKind::Alertmanager, "alertmanager_config_last_reload_successful", "1",
         "0"},

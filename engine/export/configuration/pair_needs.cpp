@@ -1,5 +1,6 @@
 #include "export/configuration/pair_needs.h"
 
+#include "base/durations.h"
 #include "base/edit/yaml_nodes.h"
 #include "base/gotext.h"
 #include "base/ranges.h"
@@ -12,6 +13,7 @@
 #include "lint/server_facts.h"
 #include "prometheus/rules/heartbeat.h"
 #include "promql/engine.h"
+#include "settings/recommended_settings.h"
 
 #include <algorithm>
 #include <array>
@@ -101,6 +103,18 @@ std::string chooseHeartbeatName(const deploy::PrometheusSetup& sender)
     return chooseAlertName("Watchdog", ordinary);
 }
 
+std::string formatRouteCondition(const std::map<std::string, std::string>& labels, bool knowsMatchers)
+{
+    const auto formatMatcher = [](const auto& label) {
+        std::string matcher = label.first + " = " + goQuote(label.second);
+        replaceAll(matcher, "'", "''");
+        return "'" + matcher + "'";
+    };
+    const auto formatMember = [](const auto& label) { return label.first + ": " + yaml::quoteInFlow(label.second); };
+    return knowsMatchers ? "matchers: [" + joined(labels, ", ", formatMatcher) + "]"
+                         : "match: {" + joined(labels, ", ", formatMember) + "}";
+}
+
 Status addHeartbeatRoute(edit::YamlEditor& file, const edit::YamlPath& root, const HeartbeatRoute& route)
 {
     using edit::operator/;
@@ -109,13 +123,10 @@ Status addHeartbeatRoute(edit::YamlEditor& file, const edit::YamlPath& root, con
     const auto hasName = [&](const yaml::Node& receiver) { return memberText(&receiver, "name") == name; };
     while (std::ranges::any_of(yaml::itemsOf(file.at(receivers)), hasName))
         name += "-of-the-pair";
-    const std::string interval = route.alertmanagerCount > 4 ? "5m" : "1m"; // longer than the last member's peer wait
-    std::string matcher = "alertname = " + goQuote(route.alert);
-    replaceAll(matcher, "'", "''");
-    const std::string condition = route.knowsMatchers ? "matchers: ['" + matcher + "']"
-                                                      : "match: {alertname: " + yaml::quoteInFlow(route.alert) + "}";
-    const std::string item =
-        "- " + condition + "\n  receiver: " + name + "\n  group_interval: " + interval + "\n  repeat_interval: 5m\n";
+    const std::string item = "- " + formatRouteCondition({{"alertname", route.alert}}, route.knowsMatchers) +
+        "\n  receiver: " + name +
+        "\n  group_interval: " + formatDuration(deploy::recommended::heartbeatGroupInterval(route.alertmanagerCount)) +
+        "\n  repeat_interval: " + formatDuration(deploy::recommended::heartbeatRepeatInterval) + "\n";
     if (file.at(routes) == nullptr) // the key may be there without a value
         HALAB_TRY(file.removeMember(routes));
     HALAB_TRY(file.at(routes) != nullptr

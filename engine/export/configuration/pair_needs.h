@@ -52,6 +52,9 @@ std::string findDownAlert(const std::vector<deploy::StaticTarget>& targets, cons
 /// Returns the name of the user's heartbeat alert. Without one, returns a name that none of their alerts has.
 std::string chooseHeartbeatName(const deploy::PrometheusSetup& sender);
 
+/// Returns the member of a route that asks for `labels`: `matchers`, or else `match`, which every release accepts.
+std::string formatRouteCondition(const std::map<std::string, std::string>& labels, bool knowsMatchers);
+
 struct HeartbeatRoute {
     std::string alert;
     std::string urlKey, url; ///< The webhook's `url` or `url_file`, and its value.

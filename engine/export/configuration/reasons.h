@@ -50,6 +50,8 @@ inline constexpr deploy::EditReason repeatInterval{
 inline constexpr deploy::EditReason notificationRetention{
     I18n::trNoop("Alertmanager forgets a notification after --data.retention, and then sends it again.")};
 inline constexpr deploy::EditReason heartbeat{I18n::trNoop("Without it, nobody notices when all servers are down.")};
+inline constexpr deploy::EditReason secondReceiver{
+    I18n::trNoop("Without it, nobody notices when the receiver of this alert refuses notifications.")};
 inline constexpr deploy::EditReason secret{
     I18n::trNoop("This is a secret or a file of credentials, so it is kept out of this file.")};
 inline constexpr deploy::EditReason notInRelease{

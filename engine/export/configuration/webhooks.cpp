@@ -57,6 +57,18 @@ bool isLabNodeUrl(const ExportPlan& plan, const std::string& url)
         (plan.hasLabNodes && parsed && containsValue(plan.otherServiceNames, parsed->host));
 }
 
+/// Removes the receiver with which a design started, if it only notifies the lab and has lost its last route.
+Status removeUnusedLabReceivers(deploy::YamlEditor& file, const ExportPlan& plan)
+{
+    const auto setup = deploy::readRoutes(file.root());
+    const auto isAtLab = [&](const deploy::DeployedIntegration& own) { return isLabReceiverUrl(plan, own.url.value); };
+    for (std::size_t i = setup.receivers.size(); i-- > 0;)
+        if (const deploy::DeployedReceiver& receiver = setup.receivers[i]; !receiver.integrations.empty() &&
+            std::ranges::all_of(receiver.integrations, isAtLab) && !setup.route.namesReceiver(receiver.name.value))
+            HALAB_TRY(file.removeItem(receiver.path, {}));
+    return {};
+}
+
 Status replaceLabWebhooks(
     deploy::YamlEditor& file, ExportPlan& plan, const std::string& ownFolder, const HeartbeatRouting& routing)
 {
@@ -96,6 +108,8 @@ Status connectWebhooks(
 {
     if (file.at({"route"}) == nullptr || file.at({"receivers"}) == nullptr)
         return {};
+    if (deploy::YamlEditor cleaned = file; plan.hasLabNodes && !plan.isLab && removeUnusedLabReceivers(cleaned, plan))
+        file = std::move(cleaned); // A receiver in a flow list cannot be removed, and does no harm.
     HALAB_TRY(replaceLabWebhooks(file, plan, ownFolder, routing));
     const bool needsRoute = !routing.hasOwnRoute || (routing.isDiscarded && !plan.options->heartbeatUrl.empty());
     if (!needsRoute || plan.prometheus.empty())

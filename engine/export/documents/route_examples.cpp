@@ -3,6 +3,7 @@
 #include "base/shell_quote.h"
 #include "base/text.h"
 #include "deploy/sources/source.h"
+#include "export/configuration/second_receiver.h"
 #include "export/documents/markdown.h"
 #include "export/targets/writers.h"
 #include "settings/alert_condition.h"
@@ -117,6 +118,9 @@ void addReceiverVerification(const ExportPlan& plan, const std::vector<model::La
     for (const auto* route : setup.matchingRoutes({{"alertname", "TryIt"}, {"severity", plan.severity}}))
         untried.erase(route->receiver.value);
     auto examples = routeExampleAlerts(setup, alerts, untried.empty() ? 0 : examplesMax);
+    // The added routes to a second receiver do not show that the user's own routes reach it.
+    std::erase_if(
+        examples, [](const RouteExample& example) { return example.alertName.ends_with(failedNotificationsAlert); });
     const auto isHeartbeat = [&](const RouteExample& example) { return example.alertName == plan.heartbeatAlert; };
     std::ranges::stable_partition(examples, isHeartbeat); // It tries its receivers by itself.
     std::vector<std::string> commands, tried;
