@@ -72,7 +72,7 @@ std::string_view untaughtFindingIds()
         "group-not-named inhibited interrupted label-refused muted muted-by-time new-receiver no-rule-for-alerts "
         "no-rule-for-notifications not-notified peer-suspected proxy-fails-too receiver-fails-too refused regrouped "
         "replica-slower resolved resolved-missed routed-to-nobody save-failed send-timeout target-on-one-server "
-        "unknown "
+        "evaluation-interval-long scrape-interval-long unknown "
         // Causes that no configuration can prevent
         "failure-ends link-unused no-alerts-left no-receiver-left no-way-left only-machine receiver-refuses "
         "sender-lost turns-meet";

@@ -10,6 +10,7 @@
 #include "lint/server_facts.h"
 #include "rootcause/cause_detectors.h"
 #include "rootcause/repairs.h"
+#include "settings/recommended_settings.h"
 #include "settings/yaml_values.h"
 
 #include <algorithm>
@@ -63,8 +64,9 @@ std::optional<RootCause> detectAlertPathCause(const FindingContext& context)
     for (const Event* event :
         context.trace.eventsOfKind(kind::alertReceived, context.windowStart, context.finding.violationAt))
         std::erase(withoutAlert, event->node);
-    return withoutAlert.empty() || firing.empty() ? std::nullopt
-                                                  : detectUndeliveredAlert(context, firing, withoutAlert);
+    const auto undelivered =
+        withoutAlert.empty() || firing.empty() ? std::nullopt : detectUndeliveredAlert(context, firing, withoutAlert);
+    return undelivered ? undelivered : detectLongIntervals(context);
 }
 
 std::optional<RootCause> detectNoSurvivor(const FindingContext& context, deploy::ServerKind kind)
@@ -124,8 +126,10 @@ std::optional<RootCause> detectNotFiring(const FindingContext& context)
         return std::nullopt;
     if (std::ranges::none_of(survivors, [&](const std::string& node) { return containsValue(alert->servers, node); }))
         return detectMissingRuleOrTarget(context, survivors.front(), *alert);
-    const auto restarted = detectPrometheusRestart(context);
-    return restarted ? restarted : detectSlowReplica(context);
+    for (const auto detector : {detectPrometheusRestart, detectSlowReplica, detectLongIntervals})
+        if (auto out = detector(context))
+            return out;
+    return std::nullopt;
 }
 
 std::optional<RootCause> detectPrometheusRestart(const FindingContext& context)
@@ -268,6 +272,43 @@ std::optional<RootCause> detectSlowReplica(const FindingContext& context)
             return out;
     }
     return std::nullopt;
+}
+
+std::optional<RootCause> detectLongIntervals(const FindingContext& context)
+{
+    // The peer wait and the timeout for a dead Alertmanager explain less than this much of a delay.
+    constexpr Duration lagMin = std::chrono::seconds{30};
+    const auto* alert = context.testAlert();
+    const auto fired =
+        alert == nullptr ? TraceEventPointers() : context.trace.eventsOfKind(kind::alertFiring, alert->startsAt);
+    if (fired.empty() || alert->servers.size() < 2 || context.finding.run.failures.empty())
+        return std::nullopt;
+    const std::string& node = fired.front()->node;
+    const Event* pending = context.trace.lastEvent(node, {kind::alertPending}, TraceQuery::timeOf(*fired.front()));
+    const Duration lag = TraceQuery::timeOf(pending != nullptr ? *pending : *fired.front()) - alert->startsAt;
+    const auto intervals = findAlertIntervals(context, node, *alert);
+    if (!intervals || lag <= lagMin || lag > intervals->scrape + intervals->evaluation + std::chrono::seconds{1})
+        return std::nullopt;
+    const bool isRecommended = intervals->scrape <= deploy::recommended::scrapeInterval &&
+        intervals->evaluation <= deploy::recommended::evaluationInterval;
+    const int divisor = isRecommended ? 2 : 1;
+    const AlertIntervals shorter{.scrape = std::min(intervals->scrape, deploy::recommended::scrapeInterval / divisor),
+        .evaluation = std::min(intervals->evaluation, deploy::recommended::evaluationInterval / divisor)};
+    std::vector<std::string> settings;
+    if (shorter.evaluation < intervals->evaluation)
+        settings.push_back((context.rule(node, alert->name)->groupInterval ? "interval: " : "evaluation_interval: ") +
+            formatDuration(shorter.evaluation));
+    if (shorter.scrape < intervals->scrape)
+        settings.push_back("scrape_interval: " + formatDuration(shorter.scrape));
+    RootCause out{
+        .keyword = intervals->scrape > intervals->evaluation ? "scrape-interval-long" : "evaluation-interval-long",
+        .explanation = lint::formatMessage(
+            I18n::tr("%1 has an evaluation interval of %2 and a scrape interval of %3. Replicas scrape at different "
+                     "moments, so this one can notice a problem a whole interval later than another."),
+            lint::asSubject(node), formatHumanDuration(intervals->evaluation), formatHumanDuration(intervals->scrape)),
+        .advice = formatText(I18n::tr("Set %1 on each Prometheus."), {lint::joinWithAnd(settings)})};
+    shortenIntervals(context, out, *alert, shorter);
+    return out;
 }
 
 std::optional<RootCause> detectBlockedSending(const FindingContext& context)

@@ -53,6 +53,14 @@ RootCause makeRoutesDifferCause(lint::FindingMessage explanation)
         .advice = I18n::tr("Use the same file for all Alertmanagers.")};
 }
 
+/// Returns true if the finding is that the alert about a refusing receiver reaches nobody.
+bool isAlertAboutOwnReceiver(const FindingContext& context)
+{
+    const auto& failures = context.finding.run.failures;
+    return context.finding.promise == drill::DrillPromise::Noticed &&
+        std::ranges::count(failures, drill::DrillFailure::Kind::FailingReceiver, &drill::DrillFailure::kind) > 0;
+}
+
 /// Detects that the remaining Alertmanager notifies the receiver at another address than the failed one would.
 std::optional<RootCause> detectOtherDestination(const FindingContext& context)
 {
@@ -120,6 +128,11 @@ std::optional<RootCause> detectMissingNotification(const FindingContext& context
                 I18n::tr("Run a second Alertmanager on another machine. It notifies when the first one cannot.");
             useAdviceOfRule(context, out, lint::singleReplica, failure.node);
         }
+        if (isAlertAboutOwnReceiver(context))
+            if (const std::string second = addSecondReceiver(context, out, failure.node); !second.empty())
+                out.advice = formatText(I18n::tr("The alert about this failure goes only to the receiver that fails. "
+                                                 "Route it to a second receiver, too, such as %1."),
+                    {second});
         if (const deploy::DeployedIntegration* integration = context.integration(failure))
             addLocation(
                 context, out, integration->url.location.line > 0 ? integration->url.location : integration->location);

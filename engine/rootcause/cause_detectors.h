@@ -29,6 +29,9 @@ std::optional<RootCause> detectPrometheusRestart(const FindingContext& context);
 /// Detects that a Prometheus fires the alert later than another replica would, because it is configured with longer
 /// intervals.
 std::optional<RootCause> detectSlowReplica(const FindingContext& context);
+/// Detects that the remaining Prometheus notices the alert's cause much later than the failed one. Replicas with equal
+/// intervals scrape at different moments, so one of them can miss the evaluation in which the other sees the cause.
+std::optional<RootCause> detectLongIntervals(const FindingContext& context);
 /// Detects that a Prometheus' request to one Alertmanager hangs, and that meanwhile it sends no alerts to the other
 /// Alertmanagers.
 std::optional<RootCause> detectBlockedSending(const FindingContext& context);

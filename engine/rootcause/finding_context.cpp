@@ -145,16 +145,22 @@ const deploy::DeployedIntegration* FindingContext::integration(
     return nullptr;
 }
 
+std::map<std::string, std::string> FindingContext::receivedLabels(const std::string& node) const
+{
+    const auto received = trace.eventsOfKind(kind::alertReceived);
+    const auto first = std::ranges::find(received, node, &Event::node);
+    std::map<std::string, std::string> out;
+    if (first != received.end())
+        for (const auto& [name, value] : TraceQuery::parseLabels((*first)->fieldText("labels")))
+            out.emplace(name, value);
+    return out;
+}
+
 std::vector<const deploy::DeployedRoute*> FindingContext::matchingRoutes(const std::string& node) const
 {
-    for (const Event* event : trace.eventsOfKind(kind::alertReceived))
-        if (const auto& setup = server(node).alertmanager; setup && event->node == node) {
-            std::map<std::string, std::string> labels;
-            for (const auto& [name, value] : TraceQuery::parseLabels(event->fieldText("labels")))
-                labels.emplace(name, value);
-            return setup->matchingRoutes(labels);
-        }
-    return {};
+    const auto& setup = server(node).alertmanager;
+    const auto labels = receivedLabels(node);
+    return setup && !labels.empty() ? setup->matchingRoutes(labels) : std::vector<const deploy::DeployedRoute*>();
 }
 
 SourceLocation FindingContext::locationOfKey(
@@ -168,6 +174,19 @@ SourceLocation FindingContext::locationOfKey(
         value = yaml::memberOf(value, key);
     return value == nullptr ? SourceLocation{.file = file->document.location.file}
                             : deploy::locationOf(*value, file->document.location.file);
+}
+
+std::optional<AlertIntervals> findAlertIntervals(
+    const FindingContext& context, const std::string& node, const drill::DrillTestAlert& alert)
+{
+    const deploy::AlertRule* rule = context.rule(node, alert.name);
+    if (rule == nullptr)
+        return std::nullopt;
+    const deploy::PrometheusSetup& setup = *context.server(node).prometheus;
+    const deploy::ScrapeJob* job = findScrapeJob(context.server(node), alert.job);
+    return AlertIntervals{
+        .scrape = job != nullptr ? job->interval.value_or(setup.scrapeInterval) : setup.scrapeInterval,
+        .evaluation = rule->groupInterval.value_or(setup.evaluationInterval)};
 }
 
 } // namespace halab::rootcause

@@ -7,6 +7,8 @@
 #include "rootcause/trace_query.h"
 
 #include <initializer_list>
+#include <map>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -47,6 +49,8 @@ struct FindingContext {
     /// Returns the integration of a receiver that has a `label` such as "webhook[1]", or nullptr.
     const deploy::DeployedIntegration* integration(
         const std::string& node, const std::string& receiverName, const std::string& label) const;
+    /// Returns the labels with which the Alertmanager `node` first received the finding's alert. Empty if it never did.
+    std::map<std::string, std::string> receivedLabels(const std::string& node) const;
     /// Returns the routes of the Alertmanager `node` that match the finding's alert. Returns an empty list if `node`
     /// never received the alert.
     std::vector<const deploy::DeployedRoute*> matchingRoutes(const std::string& node) const;
@@ -63,5 +67,13 @@ struct FindingContext {
     lint::DeploymentView view;
     Duration windowStart, windowEnd; ///< The period in which the failure keeps the alert from its receiver.
 };
+
+/// How often a Prometheus scrapes the target of an alert, and evaluates its rule.
+struct AlertIntervals {
+    Duration scrape{}, evaluation{};
+};
+/// Returns std::nullopt if `node` lacks the alert's rule.
+std::optional<AlertIntervals> findAlertIntervals(
+    const FindingContext& context, const std::string& node, const drill::DrillTestAlert& alert);
 
 } // namespace halab::rootcause

@@ -4,6 +4,9 @@
 #include "base/regex.h"
 #include "base/text.h"
 #include "deploy/paths.h"
+#include "export/configuration/heartbeat_routes.h"
+#include "export/configuration/pair_needs.h"
+#include "export/configuration/second_receiver.h"
 #include "export/plan.h"
 #include "lint/advice.h"
 #include "lint/server_facts.h"
@@ -35,12 +38,38 @@ std::vector<std::string> toUdpPortItem(const std::vector<std::string>& lines)
         : std::vector<std::string>();
 }
 
+/// Returns the location of the mapping of the group that has `rule`, or an empty location.
+SourceLocation locationOfGroup(const deploy::DeployedServer& server, const deploy::AlertRule& rule)
+{
+    for (const deploy::ServerFile& file : server.files)
+        for (const yaml::Node& group : yaml::itemsOf(yaml::memberOf(file.document.root.get(), "groups")))
+            if (file.document.location.file == rule.location.file && yaml::memberText(&group, "name") == rule.group)
+                return deploy::locationOf(group, rule.location.file);
+    return {};
+}
+
 void addEdit(RootCause& cause, std::optional<edit::TextEdit> edit)
 {
     if (edit && !cause.repair)
         cause.repair = DrillRepair{};
     if (edit)
         cause.repair->edits.push_back(std::move(*edit));
+}
+
+/// Adds the edit that sets `key` in the mapping at `map` of `server`, and the line that it changes. Returns false if
+/// the files do not allow that.
+bool setMember(const FindingContext& context, RootCause& cause, const deploy::DeployedServer& server,
+    const SourceLocation& map, const std::string& key, Duration duration)
+{
+    const yaml::Node* value = valueAt(server, map, key);
+    addLocation(context, cause, value == nullptr ? map : deploy::locationOf(*value, map.file));
+    if (server.isOperatorManaged || mapAt(server, map) == nullptr)
+        return false;
+    auto edit = value != nullptr ? edit::newValue(*value, map.file, formatDuration(duration))
+                                 : context.view.files().addMember(map, key + ": " + formatDuration(duration));
+    const bool isPossible = edit.has_value();
+    addEdit(cause, std::move(edit));
+    return isPossible;
 }
 
 } // namespace
@@ -289,10 +318,78 @@ void removeListItem(const FindingContext& context, RootCause& cause, const Sourc
 void setDuration(const FindingContext& context, RootCause& cause, const std::string& node, const SourceLocation& map,
     std::string_view key, Duration duration)
 {
-    const auto* value = valueAt(context.server(node), map, key);
-    addLocation(context, cause, value == nullptr ? map : deploy::locationOf(*value, map.file));
-    if (value != nullptr)
-        addEdit(cause, edit::newValue(*value, map.file, formatDuration(duration)));
+    setMember(context, cause, context.server(node), map, std::string(key), duration);
+}
+
+void shortenIntervals(const FindingContext& context, RootCause& cause, const drill::DrillTestAlert& alert,
+    const AlertIntervals& intervals)
+{
+    using enum SettingChange::Scope;
+    bool areEditsComplete = true;
+    std::vector<SettingChange> settings;
+    for (const std::string& node : alert.servers) {
+        const auto current = findAlertIntervals(context, node, alert);
+        if (!current)
+            continue;
+        const deploy::DeployedServer& server = context.server(node);
+        const SourceLocation global = context.locationOfKey(node, {"global"});
+        const auto set = [&](const SourceLocation& map, SettingChange::Scope scope, const std::string& key,
+                             Duration value) {
+            areEditsComplete = setMember(context, cause, server, map, key, value) && areEditsComplete;
+            settings.push_back({scope, key, formatDuration(value), scope == Job ? alert.job : alert.name});
+        };
+        const deploy::AlertRule& rule = *context.rule(node, alert.name);
+        const deploy::ScrapeJob* job = findScrapeJob(server, alert.job);
+        const bool isOfJob = job != nullptr && job->interval;
+        const SourceLocation scrapeMap = isOfJob ? job->location : global;
+        if (const auto* longer = valueAt(server, scrapeMap, "scrape_interval");
+            longer != nullptr && current->scrape > current->evaluation)
+            addLocation(context, cause, deploy::locationOf(*longer, scrapeMap.file)); // the cause's own line is first
+        if (current->evaluation > intervals.evaluation && rule.groupInterval)
+            set(locationOfGroup(server, rule), RuleGroup, "interval", intervals.evaluation);
+        else if (current->evaluation > intervals.evaluation)
+            set(global, Global, "evaluation_interval", intervals.evaluation);
+        if (current->scrape > intervals.scrape)
+            set(scrapeMap, isOfJob ? Job : Global, "scrape_interval", intervals.scrape);
+        // Prometheus refuses a timeout that is longer than the interval.
+        if (deploy::durationOf(valueAt(server, scrapeMap, "scrape_timeout")) > intervals.scrape)
+            set(scrapeMap, isOfJob ? Job : Global, "scrape_timeout", intervals.scrape);
+    }
+    if (!areEditsComplete)
+        cause.repair.reset();
+    trySettings(cause, std::move(settings));
+}
+
+std::string addSecondReceiver(const FindingContext& context, RootCause& cause, const std::string& node)
+{
+    const deploy::DeployedServer& sender = context.server(context.nodes(deploy::ServerKind::Prometheus).front());
+    const deploy::ServerFile* file = exports::mainConfigFile(context.server(node));
+    const auto& setup = context.server(node).alertmanager;
+    const auto labels = context.receivedLabels(node);
+    if (!setup || !sender.prometheus || file == nullptr || !file->document.root || labels.empty())
+        return {};
+    const auto heartbeats = exports::findHeartbeatRouting(
+        *file->document.root, *sender.prometheus, exports::chooseHeartbeatName(*sender.prometheus));
+    const auto second = exports::chooseSecondReceiver(*setup, labels, heartbeats.receivers);
+    if (!second)
+        return {};
+    for (const std::string& member : context.nodes(deploy::ServerKind::Alertmanager)) {
+        const deploy::DeployedServer& server = context.server(member);
+        if (!server.alertmanager || server.alertmanager->route.routes.empty())
+            continue;
+        const SourceLocation& firstRoute = server.alertmanager->route.routes.front().location;
+        addLocation(context, cause, firstRoute);
+        const bool knowsMatchers =
+            exports::hasFeature(server, exports::PairFeature::RouteMatchers) != deploy::Tristate::No;
+        std::optional<edit::TextEdit> insertion; // One edit keeps the routes in their order.
+        for (const auto& lines : exports::formatSecondReceiverRoutes(*second, knowsMatchers))
+            if (auto item = context.view.files().insertItem(firstRoute, lines); item && insertion)
+                insertion->after += item->after;
+            else
+                insertion = std::move(item);
+        addEdit(cause, std::move(insertion));
+    }
+    return second->name;
 }
 
 } // namespace halab::rootcause

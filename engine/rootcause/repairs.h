@@ -32,9 +32,15 @@ void trySettings(RootCause& cause, std::vector<SettingChange> settings);
 void setFlag(const FindingContext& context, RootCause& cause, deploy::ServerKind kind, std::string_view flag,
     const std::string& value);
 /// Adds an edit to `cause` that sets the YAML key `key` to `duration` in the configuration of `node`. `map` is where
-/// the key's mapping begins. If the key is missing, only records that location.
+/// the key's mapping begins.
 void setDuration(const FindingContext& context, RootCause& cause, const std::string& node, const SourceLocation& map,
     std::string_view key, Duration duration);
+/// Suggests that each Prometheus scrape and evaluate for `alert` at least as often as `intervals` say.
+void shortenIntervals(const FindingContext& context, RootCause& cause, const drill::DrillTestAlert& alert,
+    const AlertIntervals& intervals);
+/// Suggests routes that give the finding's alert, which the Alertmanager `node` cannot deliver, to a second receiver.
+/// Returns that receiver's name, or an empty string if there is none to spare.
+std::string addSecondReceiver(const FindingContext& context, RootCause& cause, const std::string& node);
 /// Suggests removing the list item that begins at `item`.
 void removeListItem(const FindingContext& context, RootCause& cause, const SourceLocation& item);
 /// Suggests giving each Alertmanager a --cluster.peer list of all Alertmanagers. The peers' host names are taken from

@@ -63,15 +63,28 @@ void changeRules(yaml::Node& groups, const SettingChange& change)
     }
 }
 
+void changeJob(yaml::Node& jobs, const SettingChange& change)
+{
+    for (yaml::Node& job : jobs.items)
+        if (memberText(&job, "job_name") == change.subject)
+            setKey(job, change);
+}
+
 void changeFile(std::string& text, const SettingChange& change)
 {
     using enum SettingChange::Scope;
-    const char* section = change.scope == Route || change.scope == NewRoute ? "route" : "groups";
+    const char* section = change.scope == Route || change.scope == NewRoute ? "route"
+        : change.scope == Global || change.scope == Job                     ? "scrape_configs"
+                                                                            : "groups";
     const deploy::SourceDocument document = deploy::makeDocument(text, {});
     if (yaml::memberOf(document.root.get(), section) == nullptr)
         return;
     yaml::Node root = *document.root;
-    if (change.scope == Route)
+    if (change.scope == Global)
+        setKey(ensureMember(root, "global"), change);
+    else if (change.scope == Job)
+        changeJob(ensureMember(root, section), change);
+    else if (change.scope == Route)
         changeRoutes(ensureMember(root, section), {}, change);
     else if (change.scope == NewRoute)
         changeFirstRoute(ensureMember(root, section), change);

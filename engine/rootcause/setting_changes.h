@@ -13,6 +13,8 @@ struct SettingChange {
     enum class Scope {
         PrometheusFlag,
         AlertmanagerFlag,
+        Global, ///< A key of the `global` section of prometheus.yml.
+        Job, ///< A key of the scrape job `subject`.
         Route, ///< A key of each route that leads to the receiver `subject`.
         NewRoute, ///< A key of a new first route, which leads the alert `alert` to the receiver `subject`.
         Rule, ///< A key of each alerting rule with the name `subject`.

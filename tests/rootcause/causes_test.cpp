@@ -125,6 +125,18 @@ std::vector<Flaw> flaws()
         {"slow replica", "west", "evaluation_interval: 1m", "evaluation_interval: 7m", {killFailure("eye-east")},
             DrillPromise::InTime, "replica-slower", "west/prometheus.yml: evaluation_interval: 7m",
             "  evaluation_interval: 1m"},
+        {"rare evaluations", "", "evaluation_interval: 1m", "evaluation_interval: 2m", {killFailure("eye-east")},
+            DrillPromise::InTime, "evaluation-interval-long", "east/prometheus.yml: evaluation_interval: 2m",
+            "  evaluation_interval: 30s"},
+        {"rare evaluations of a group", "", "- name: mill\n", "- name: mill\n  interval: 2m\n",
+            {killFailure("eye-east")}, DrillPromise::InTime, "evaluation-interval-long", "east/mill.yml: interval: 2m",
+            "  interval: 30s"},
+        {"rare scrapes", "", "- job_name: mill\n", "- job_name: mill\n  scrape_interval: 4m\n  scrape_timeout: 1m\n",
+            {killFailure("eye-west")}, DrillPromise::InTime, "scrape-interval-long",
+            "east/prometheus.yml: scrape_interval: 4m", "  scrape_timeout: 30s"},
+        {"default intervals", "", "global:\n  scrape_interval: 1m\n  evaluation_interval: 1m\n",
+            "global:\n  scrape_interval: 4m\n", {killFailure("eye-west")}, DrillPromise::InTime, "scrape-interval-long",
+            "east/prometheus.yml: scrape_interval: 4m", "  evaluation_interval: 30s"},
         {"no peers", "compose", peers, "", {}, DrillPromise::Once, "no-cluster", "compose.yaml",
             "    - --cluster.peer=horn-west:9094"},
         {"long turn", "compose", peers, peers + "    - --cluster.peer-timeout=4m\n", {killFailure("horn-east")},
@@ -316,6 +328,30 @@ private Q_SLOTS:
             replaceAll(texts[side + "/prometheus.yml"], "horn-east:9093, horn-west:9093", "horn-" + side + ":9093");
         }
         QCOMPARE(causes_test::causeOfDuplicate(texts, {}), std::string("labels-differ"));
+    }
+
+    void proposesSecondReceiverForFailedNotifications()
+    {
+        auto texts = causes_test::pairTexts();
+        for (const std::string side : {"east", "west"}) {
+            texts[side + "/mill.yml"] += "  - alert: MillBurns\n    expr: mill_heat{job=\"mill\"} > 90\n";
+            texts[side + "/own.yml"] += "  - alert: HornMute\n"
+                                        "    expr: rate(alertmanager_notifications_failed_total[15m]) > 0\n";
+            replaceAll(texts[side + "/horn.yml"], "{matchers: [severity=chat], receiver: nobody}",
+                "{matchers: [alertname=MillBurns], receiver: smith}");
+            texts[side + "/horn.yml"] += "- {name: smith, pagerduty_configs: [{routing_key: anvil}]}\n";
+        }
+        rootcause::DeploymentDrill drill(rootcause::makeDrillInput(deploy::readDeployment(texts)).value(),
+            {.promises = {causes_test::DrillPromise::Noticed},
+                .kinds = {causes_test::FailureKind::FailingReceiver},
+                .isBrief = true,
+                .cores = 1});
+        drill.finish();
+        const auto drilled = drill.result();
+        QVERIFY2(drilled.causes.size() == 1, drilled.report.headline.c_str());
+        const std::string causeText = causes_test::formatCause(drilled.causes.front());
+        QVERIFY2(drilled.causes.front().isAdviceProven() && causeText.find("receiver: smith") != std::string::npos,
+            causeText.c_str());
     }
 
     void drillsClusterWithTheIntervalsOfItsFiles()
