@@ -226,11 +226,7 @@ private Q_SLOTS:
         QVERIFY2(exported, exported ? "" : exported.error().toString().c_str());
         const FileTextsByPath written = test::textsOf(*exported);
         const bool isOneMachine = target == "docker" || target == "compose";
-        QCOMPARE(triggeredRules(written),
-            std::string(isOneMachine ? "one-machine"
-                    // the export's README explains this finding and the chart's remedy for it
-                    : target == "helm" ? "gone-target-not-down"
-                                       : ""));
+        QCOMPARE(triggeredRules(written), std::string(isOneMachine ? "one-machine" : ""));
         if (isUnequal && target == "compose-two-machines") {
             QVERIFY(written.at("compose.yaml").starts_with("# Two Prometheus servers and three Alertmanagers on 3 "));
             QVERIFY(written.at("compose.sh").find("machine-3.env") != std::string::npos);

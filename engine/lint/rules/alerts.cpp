@@ -58,13 +58,32 @@ std::vector<const deploy::DeployedServer*> distinctPrometheusServers(const Deplo
     return out;
 }
 
+/// Returns true if the job finds only Alertmanagers, and an alert compares the number of their peers. A pod that
+/// disappears from service discovery also leaves its cluster.
+bool isWatchedByPeers(const DeploymentView& view, const deploy::PrometheusSetup& setup, const deploy::ScrapeJob& job)
+{
+    std::set<deploy::ServerKind> kinds;
+    for (const deploy::MonitorEndpoint& endpoint :
+        job.monitorEndpoints.value_or(std::vector<deploy::MonitorEndpoint>()))
+        for (const deploy::MonitorTarget& target : endpoint.targets)
+            if (const deploy::DeployedServer* server = view.deployment().server(target.server))
+                kinds.insert(server->kind);
+    const auto countsPeers = [&](const deploy::AlertRule& alert) {
+        const auto* expression = view.expressionOf(alert);
+        return expression != nullptr && std::ranges::any_of(allSelectors(*expression), [&](const auto* selector) {
+            return selector->name == "alertmanager_cluster_members" && mayMatchJob(*selector, job);
+        });
+    };
+    return kinds == std::set{deploy::ServerKind::Alertmanager} && std::ranges::any_of(setup.alerts, countsPeers);
+}
+
 void checkVanishingTargets(const DeploymentView& view, RuleReporter& report)
 {
     for (const deploy::DeployedServer* server : distinctPrometheusServers(view)) {
         const deploy::PrometheusSetup& setup = *server->prometheus;
         const auto absenceAlerts = findAbsenceAlerts(view, setup);
         const auto vanishesUnnoticed = [&](const deploy::ScrapeJob* job) {
-            return canTargetsVanish(*job) &&
+            return canTargetsVanish(*job) && !isWatchedByPeers(view, setup, *job) &&
                 std::ranges::none_of(absenceAlerts, [&](const auto* alert) { return detectsMissingJob(*alert, *job); });
         };
         for (const deploy::AlertRule& alert : setup.alerts) {

@@ -167,6 +167,17 @@ bool hasFaultyVariable(const deploy::DeployedServer& server)
     });
 }
 
+/// Returns true for a server of `halab pair`, which adds no replica label, so that the series and alerts of the first
+/// server stay the same. A configuration that drops a label from its alerts may be meant to have one.
+bool lacksLabelOnPurpose(const deploy::PrometheusSetup& setup)
+{
+    const auto dropsLabel = [](const auto& rule) { return rule.action == prometheus::RelabelAction::LabelDrop; };
+    const auto isAddedJob = [](const deploy::ScrapeJob& job) { return job.name.value == deploy::selfMonitoringName; };
+    return std::ranges::none_of(setup.alertRelabelling, dropsLabel) &&
+        (std::ranges::count(setup.alerts, deploy::selfMonitoringName, &deploy::AlertRule::group) > 0 ||
+            std::ranges::any_of(setup.jobs, isAddedJob));
+}
+
 void checkSameExternalLabels(const DeploymentView& view, RuleReporter& report)
 {
     for (const ReplicaGroup& group : view.groups()) {
@@ -183,10 +194,7 @@ void checkSameExternalLabels(const DeploymentView& view, RuleReporter& report)
             const bool areStoredTogether = areSamplesStoredTogether(view, group);
             if (!areStoredTogether && view.deployment().hasRealIntervals) // the export of a design adds the label
                 break;
-            // `halab pair` adds no label, so that the series and alerts of the first server stay the same. A
-            // configuration that relabels its alerts may be meant to have one.
-            if (!areStoredTogether && a.prometheus->alertRelabelling.empty() &&
-                std::ranges::count(a.prometheus->alerts, deploy::selfMonitoringName, &deploy::AlertRule::group) > 0)
+            if (!areStoredTogether && lacksLabelOnPurpose(*a.prometheus))
                 break;
             const std::string consequence = areStoredTogether
                 ? I18n::tr("Their samples are stored together and collide.")
