@@ -13873,6 +13873,30 @@ hochverfügbar</translation>
         <source>No job scrapes a target that exists only in the lab.</source>
         <translation>Kein Job scrapt ein Target, das es nur im Lab gibt.</translation>
     </message>
+    <message>
+        <source>Without it, nobody notices when the receiver of this alert refuses notifications.</source>
+        <translation>Ohne diese Zeile merkt niemand, wenn der Empfänger dieses Alerts Benachrichtigungen ablehnt.</translation>
+    </message>
+    <message>
+        <source>The design has %1. HA Lab recommends the newer %2.</source>
+        <translation>Der Entwurf hat %1. HA Lab empfiehlt das neuere %2.</translation>
+    </message>
+    <message>
+        <source>If notifications to %1 fail, %2 gets the alert about it, too.</source>
+        <translation>Wenn Benachrichtigungen an %1 fehlschlagen, erhält auch %2 den Alert darüber.</translation>
+    </message>
+    <message>
+        <source>%1 has an evaluation interval of %2 and a scrape interval of %3. Replicas scrape at different moments, so this one can notice a problem a whole interval later than another.</source>
+        <translation>%1 hat ein Auswertungsintervall von %2 und ein Scrape-Intervall von %3. Replikate scrapen zu verschiedenen Zeitpunkten, daher kann dieses ein Problem ein ganzes Intervall später bemerken als ein anderes.</translation>
+    </message>
+    <message>
+        <source>Set %1 on each Prometheus.</source>
+        <translation>Setze %1 auf jedem Prometheus.</translation>
+    </message>
+    <message>
+        <source>The alert about this failure goes only to the receiver that fails. Route it to a second receiver, too, such as %1.</source>
+        <translation>Der Alert über diesen Ausfall geht nur an den Empfänger, der ausfällt. Leite ihn zusätzlich an einen zweiten Empfänger, etwa %1.</translation>
+    </message>
 </context>
 <context>
     <name>InspectorPages</name>

@@ -13873,6 +13873,30 @@ en haute disponibilité</translation>
         <source>No job scrapes a target that exists only in the lab.</source>
         <translation>Aucun job ne collecte de cible qui n&apos;existe que dans le lab.</translation>
     </message>
+    <message>
+        <source>Without it, nobody notices when the receiver of this alert refuses notifications.</source>
+        <translation>Sans cette ligne, personne ne remarque que le destinataire de cette alerte refuse les notifications.</translation>
+    </message>
+    <message>
+        <source>The design has %1. HA Lab recommends the newer %2.</source>
+        <translation>La conception utilise %1. HA Lab recommande %2, plus récent.</translation>
+    </message>
+    <message>
+        <source>If notifications to %1 fail, %2 gets the alert about it, too.</source>
+        <translation>Si les notifications vers %1 échouent, %2 reçoit aussi l’alerte correspondante.</translation>
+    </message>
+    <message>
+        <source>%1 has an evaluation interval of %2 and a scrape interval of %3. Replicas scrape at different moments, so this one can notice a problem a whole interval later than another.</source>
+        <translation>%1 a un intervalle d’évaluation de %2 et un intervalle de collecte de %3. Les réplicas collectent à des moments différents, donc celui-ci peut remarquer un problème un intervalle entier après un autre.</translation>
+    </message>
+    <message>
+        <source>Set %1 on each Prometheus.</source>
+        <translation>Réglez %1 sur chaque Prometheus.</translation>
+    </message>
+    <message>
+        <source>The alert about this failure goes only to the receiver that fails. Route it to a second receiver, too, such as %1.</source>
+        <translation>L’alerte sur cette panne ne va qu’au destinataire en panne. Routez-la aussi vers un second destinataire, par exemple %1.</translation>
+    </message>
 </context>
 <context>
     <name>InspectorPages</name>
