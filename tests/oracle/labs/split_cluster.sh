@@ -22,9 +22,11 @@ report() {
     if has_silence $here $peer; then echo "silence arrived"; fi
 }
 
+# After a split, either a reconnect or late gossip reunites the peers. Only a reconnect exchanges their silences at once.
+# After gossip, they wait for the next push-pull, whose default interval is longer than this script's timeout.
 alertmanager=(prometheus-alertmanager --config.file=alertmanager.yml --cluster.peer={$here,$peer}:9094
     --cluster.{probe,reconnect}-interval=200ms --cluster.probe-timeout=100ms --cluster.gossip-interval=20ms
-    --cluster.tcp-timeout=1s)
+    --cluster.tcp-timeout=1s --cluster.pushpull-interval=2s)
 unshare --net sh -ec "ip link add inner type veth peer name outer netns $$; ip address add $peer/24 dev inner
     ip link set inner up; ip link set lo up; exec \"\$@\"" sh \
     "${alertmanager[@]}" --storage.path="$storage/peer" --cluster.listen-address=$peer:9094 &>/dev/null &
