@@ -119,15 +119,33 @@ void addExtraObjects(const HelmRelease& release, ManifestCluster& cluster)
     }
 }
 
+/// Returns `values` without the operator's instance selectors that select the servers of this release, which the chart
+/// labels with the release's name. If the files do not name the release, such a selector is taken to name it.
+yaml::Node withoutOwnInstanceSelectors(yaml::Node values, const HelmRelease& release)
+{
+    static const Regex anyRelease = *Regex::compile("^release=[a-z0-9.-]+$");
+    const auto selectsOwnServers = [&](const yaml::Member& member) {
+        const auto& [key, selector] = member;
+        return key.scalar.ends_with("InstanceSelector") &&
+            (release.name == release.chart ? anyRelease.matches(selector.scalar)
+                                           : selector.scalar == "release=" + release.name);
+    };
+    for (auto& [key, value] : values.members)
+        if (key.scalar == "prometheusOperator")
+            std::erase_if(value.members, selectsOwnServers);
+    return values;
+}
+
 /// Records the values that may change alerting in a way that the emulated charts do not follow.
 void addUnemulatedValueGaps(const HelmRelease& release, ManifestCluster& cluster)
 {
     const FieldTable& table = release.chart == supportedCharts.front() ? fields::stackChart()
         : release.chart == "prometheus"                                ? fields::prometheusChart()
                                                                        : fields::alertmanagerChart();
-    for (const ValuesLayer& layer : release.layers)
-        std::ranges::move(
-            table.findGaps(&layer.values, layer.document.location.file), std::back_inserter(cluster.gaps));
+    for (const ValuesLayer& layer : release.layers) {
+        const yaml::Node values = withoutOwnInstanceSelectors(layer.values, release);
+        std::ranges::move(table.findGaps(&values, layer.document.location.file), std::back_inserter(cluster.gaps));
+    }
 }
 
 /// Adds the objects of one Helm chart to `cluster`, ignoring `release.subcharts`. If the chart is known to be
