@@ -191,12 +191,15 @@ void Drill::State::planSingles()
         return;
     std::size_t number = 0;
     for (const DrillFailure& failure : listSingleFailures(*scenario, *evaluator)) {
-        const bool isRequestedKind = options.kinds.empty() || std::ranges::count(options.kinds, failure.kind) > 0;
+        const bool isRequestedKind = (options.kinds.empty() || containsValue(options.kinds, failure.kind)) &&
+            (!options.hasOnlyTypicalFailures || isTypicalFailure(scenario->cluster, failure));
         const auto isRequestedName = [&](const std::string& name) { return containsValue(options.targetNames, name); };
         if (isRequestedKind && (options.targetNames.empty() || std::ranges::any_of(failure.names, isRequestedName)) &&
             (wantsPairs() || isInShard(number++)))
             addRow({failure}, requestedPromises());
     }
+    std::ranges::stable_partition(trials | std::views::drop(1),
+        [&](const PlannedRun& trial) { return isTypicalFailure(scenario->cluster, trial.run.failures.front()); });
     estimatedPairs = wantsPairs() ? std::min(candidatePairs().size(), pairsMax) : 0;
 }
 
@@ -354,6 +357,7 @@ void Drill::State::reportUntried(DrillReport& report) const
     addIf(skippedPairs > 0,
         I18n::tr("%n more pair of failures.|%n more pairs of failures.", nullptr, static_cast<int>(skippedPairs)));
     addIf(options.isBrief, I18n::tr("Other moments for each failure, and what follows its end."));
+    addIf(options.hasOnlyTypicalFailures, I18n::tr("Stops, pauses, restarts, slow receivers and the other links."));
     addIf(!options.kinds.empty() || !options.targetNames.empty() || !options.explicitFailures.empty() ||
             options.simultaneousFailures < 1,
         I18n::tr("Failures that were not asked for."));
@@ -414,11 +418,15 @@ DrillReport Drill::report() const
     out.isEndedEarly = (state.isCancelled && out.runsDone < out.runs) || !state.failedRuns.empty();
     out.shard = state.options.shard;
     out.shards = state.options.shards;
+    out.isBrief = state.options.isBrief;
+    out.hasOnlyTypicalFailures = state.options.hasOnlyTypicalFailures;
     if (!state.error.empty())
         return out;
     for (const PlannedRow& row : state.rows)
-        out.rows.push_back(
-            {.section = sectionOf(row.failures), .failures = row.failures, .title = describeFailures(row.failures)});
+        out.rows.push_back({.section = sectionOf(row.failures),
+            .part = failedPartOf(state.scenario->cluster, row.failures),
+            .failures = row.failures,
+            .title = describeFailures(row.failures)});
     for (const PlannedRun& trial : std::views::reverse(state.trials))
         out.rows[trial.row].firstRun = trial.run;
     out.isComplete = state.phase == State::Phase::Done && out.runsDone == out.runs && state.failedRuns.empty();
@@ -427,11 +435,16 @@ DrillReport Drill::report() const
         out.assumptions.insert(out.assumptions.begin(), scenario.assumptions.begin(), scenario.assumptions.end());
         out.notTested = scenario.notTested;
         addFindings(scenario, state.trials, out);
+        if (const bool hasHeartbeat = state.evaluator->hasHeartbeat();
+            hasHeartbeat || state.requestedPromises()[indexOf(DrillPromise::Noticed)])
+            out.hasHeartbeat = hasHeartbeat;
         out.notifiesNobody = state.evaluator->expectedNotifications().empty();
         if (out.notifiesNobody) {
             out.findings = {makeNobodyNotifiedFinding(scenario, state.trials.front().run)};
-            out.rows.front().cells.front() = {
-                .verdict = DrillCell::Verdict::Broken, .text = I18n::tr("nobody", "is notified"), .findingIndex = 0};
+            out.rows.front().cells.front() = {.verdict = DrillCell::Verdict::Broken,
+                .text = I18n::tr("nobody", "is notified"),
+                .findingIndex = 0,
+                .losesAllAlerts = true};
         } else {
             addPlanNotes(scenario, *state.evaluator, out);
         }

@@ -42,6 +42,7 @@ struct DrillOptions {
     /// If true, the drill is shortened: it injects each failure at only one start time, and does not check the recovery
     /// afterwards.
     bool isBrief = false;
+    bool hasOnlyTypicalFailures = false; ///< Leaves out the failures for which isTypicalFailure() is false.
     /// Splits the drill's failures into `shards` parts, of which only part `shard` (1-based) is run. If pairs of
     /// failures are tried, every part also runs all single failures.
     std::size_t shard = 1, shards = 1;

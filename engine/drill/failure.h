@@ -52,6 +52,21 @@ struct DrillFailure {
     bool operator==(const DrillFailure&) const = default;
 };
 
+/// What fails, as the rows of a verdict group it.
+enum class FailedPart {
+    Nothing,
+    Prometheus,
+    Alertmanager,
+    Balancer,
+    Machine,
+    Zone,
+    GossipLink, ///< The connection between Alertmanagers, or between the machines or zones of the servers.
+    OtherLink,
+    Receiver,
+    TwoParts,
+    Everything, ///< No run has this failure. Only a missing heartbeat can report it.
+};
+
 /// Returns the keyword of a failure kind, e.g. "kill" or "machine-off".
 std::string_view keywordOf(DrillFailure::Kind kind);
 std::optional<DrillFailure::Kind> parseFailureKind(std::string_view keyword);

@@ -194,6 +194,7 @@ void FindingCollector::fillCell(
         cell.text.erase(0, 1);
     if (worst == nullptr)
         return;
+    cell.losesAllAlerts = worstRun->results->at(indexOf(promise)).losesAllAlerts;
     cell.findingIndex = findOrAddFinding(promise, *worstRun, *worst);
     DrillFinding& finding = m_report.findings[*cell.findingIndex];
     finding.rows.push_back(row);

@@ -257,6 +257,44 @@ DrillRow::Section sectionOf(const std::vector<DrillFailure>& failures)
     return kind <= DrillFailure::Kind::ZoneOff ? DrillRow::Section::Machines : DrillRow::Section::Network;
 }
 
+FailedPart failedPartOf(const DrillCluster& cluster, const std::vector<DrillFailure>& failures)
+{
+    if (failures.size() != 1)
+        return failures.empty() ? FailedPart::Nothing : FailedPart::TwoParts;
+    const DrillFailure& failure = failures.front();
+    const auto affectsOnly = [&](lab::NodeKind kind) {
+        return std::ranges::all_of(
+            failure.names, [&](const std::string& name) { return containsValue(nodesOf(cluster, kind), name); });
+    };
+    switch (failure.kind) {
+    case FailureKind::MachineOff:
+        return FailedPart::Machine;
+    case FailureKind::ZoneOff:
+        return FailedPart::Zone;
+    case FailureKind::MachinePartition:
+    case FailureKind::ZonePartition:
+    case FailureKind::BlockUdp:
+        return FailedPart::GossipLink;
+    case FailureKind::Cut:
+        return affectsOnly(lab::NodeKind::Alertmanager) ? FailedPart::GossipLink : FailedPart::OtherLink;
+    case FailureKind::SlowReceiver:
+    case FailureKind::FailingReceiver:
+        return FailedPart::Receiver;
+    default:
+        if (affectsOnly(lab::NodeKind::Prometheus))
+            return FailedPart::Prometheus;
+        return affectsOnly(lab::NodeKind::Alertmanager) ? FailedPart::Alertmanager : FailedPart::Balancer;
+    }
+}
+
+bool isTypicalFailure(const DrillCluster& cluster, const DrillFailure& failure)
+{
+    const FailedPart part = failedPartOf(cluster, {failure});
+    return failure.kind == FailureKind::Kill || failure.kind == FailureKind::FailingReceiver ||
+        part == FailedPart::Machine || part == FailedPart::Zone ||
+        (part == FailedPart::GossipLink && failure.kind != FailureKind::BlockUdp);
+}
+
 std::vector<DrillRun> planRuns(const Scenario& scenario, const PromiseEvaluator& evaluator,
     const std::vector<DrillFailure>& failures, bool isBrief)
 {

@@ -25,6 +25,10 @@ bool isTestedInPairs(const DrillFailure& failure);
 bool haveDistinctEffects(const DrillCluster& cluster, const DrillFailure& first, const DrillFailure& second);
 
 DrillRow::Section sectionOf(const std::vector<DrillFailure>& failures);
+FailedPart failedPartOf(const DrillCluster& cluster, const std::vector<DrillFailure>& failures);
+/// Returns true if `failure` is the complete loss of a server, a machine, a zone, a receiver or the gossip. These
+/// failures reveal most weak spots, so a drill tries them first.
+bool isTypicalFailure(const DrillCluster& cluster, const DrillFailure& failure);
 
 /// Plans one simulation run for each relevant time at which `failures` could begin, or a single run if `isBrief`. Each
 /// run's end time is a minimum, which the simulation may extend.

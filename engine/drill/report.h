@@ -41,6 +41,9 @@ struct DrillCell {
     Duration delay{};
     /// Index of the cell's finding in DrillReport::findings. Set only if the verdict is Broken or Unavoidable.
     std::optional<std::size_t> findingIndex = {};
+    bool losesAllAlerts = false; ///< See PromiseResult::losesAllAlerts.
+    /// What the simulation showed, if a DrillDoubt has replaced it with Verdict::NotEvaluated.
+    std::optional<Verdict> doubtedVerdict = {};
 };
 
 /// A row of the report table: the results for the baseline, one failure or a pair of failures.
@@ -50,6 +53,7 @@ struct DrillRow {
     enum class Section { Baseline, Programs, Machines, Network, Pairs };
 
     Section section = Section::Baseline;
+    FailedPart part = FailedPart::Nothing;
     std::vector<DrillFailure> failures = {};
     std::string title = {}; ///< Display text for the row's failures, such as "prometheus-1 is killed".
     /// The row's result for each tested guarantee, indexed by indexOf(DrillPromise).
@@ -113,6 +117,11 @@ struct DrillFinding {
 
     bool isUnavoidable() const { return exemption != Exemption::None; }
     bool isOpen() const { return !isUnavoidable() && !isAccepted; }
+    /// Returns true if a verdict lists the finding. No configuration helps on one machine, but a second machine does.
+    bool isWeakSpot() const
+    {
+        return isOpen() || (exemption == Exemption::OnlyMachine && promise == DrillPromise::Notified);
+    }
     /// Returns true if alerts are lost although nothing fails.
     bool isLossToday() const { return promise == DrillPromise::Notified && run.failures.empty(); }
 };
@@ -130,7 +139,8 @@ struct DrillReport {
     enum class Outcome { NothingFound, Broken, NotEvaluated };
 
     Outcome outcome = Outcome::NotEvaluated;
-    /// The drill's result in one sentence, such as "One failure is enough to lose the alert DiskFull."
+    /// The result in one sentence, such as "One failure is enough to lose an alert." It has no name or number that
+    /// depends on how much was tried.
     std::string headline = {};
     std::string summary = {}; ///< A sentence that supplements the headline, such as "The worst delay found is 15 s."
     /// The rows of the result table. The baseline (no failure) comes first. Rows for pairs of failures are added once
@@ -154,6 +164,9 @@ struct DrillReport {
     std::size_t withheldCount = 0; ///< The number of avoidable findings that are left out because of `doubts`.
     bool isEndedEarly = false; ///< The time budget or the user ended the drill, or a run gave no result.
     std::size_t shard = 1, shards = 1; ///< See DrillOptions.
+    bool isBrief = false, hasOnlyTypicalFailures = false; ///< See DrillOptions.
+    /// Whether a heartbeat reaches a receiver in the baseline run. std::nullopt if that is not judged.
+    std::optional<bool> hasHeartbeat = {};
 };
 
 /// Returns the sentences that are shown below the headline: the first `doubtsMax` doubts, and the caveats.

@@ -193,4 +193,9 @@ DrillFinding makeNobodyNotifiedFinding(const Scenario& scenario, const DrillRun&
     return out;
 }
 
+bool notifiesNobody(const DrillFinding& finding)
+{
+    return finding.isLossToday() && finding.id == makeFindingId(finding);
+}
+
 } // namespace halab::drill

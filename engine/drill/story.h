@@ -21,5 +21,7 @@ DrillFinding makeFinding(const Scenario& scenario, DrillPromise promise, const D
 
 /// Builds the finding that no receiver is notified even in the baseline run.
 DrillFinding makeNobodyNotifiedFinding(const Scenario& scenario, const DrillRun& run);
+/// Returns true if `finding` is that of makeNobodyNotifiedFinding().
+bool notifiesNobody(const DrillFinding& finding);
 
 } // namespace halab::drill

@@ -7,6 +7,7 @@
 #include "drill/story.h"
 
 #include <algorithm>
+#include <array>
 #include <optional>
 
 namespace halab::drill {
@@ -15,49 +16,63 @@ namespace {
 
 using ReportVerdict = DrillCell::Verdict;
 
+/// The headlines for a promise that is broken by no, one or two failures. Indexed by DrillPromise.
+constexpr std::array<std::array<const char*, 3>, promises.size()> brokenHeadlines{{
+    {I18n::trNoop("An alert is lost even without a failure."), I18n::trNoop("One failure is enough to lose an alert."),
+        I18n::trNoop("Two failures are enough to lose an alert.")},
+    {I18n::trNoop("An alert is late even without a failure."), I18n::trNoop("One failure is enough to delay an alert."),
+        I18n::trNoop("Two failures are enough to delay an alert.")},
+    {I18n::trNoop("An alert pages twice even without a failure."), I18n::trNoop("One failure is enough to page twice."),
+        I18n::trNoop("Two failures are enough to page twice.")},
+    {I18n::trNoop("A firing alert is reported as resolved even without a failure."),
+        I18n::trNoop("One failure is enough to report a firing alert as resolved."),
+        I18n::trNoop("Two failures are enough to report a firing alert as resolved.")},
+    {I18n::trNoop("A silenced alert pages even without a failure."),
+        I18n::trNoop("One failure is enough to make a silenced alert page."),
+        I18n::trNoop("Two failures are enough to make a silenced alert page.")},
+    {I18n::trNoop("A failure can go unnoticed."), I18n::trNoop("A failure can go unnoticed."),
+        I18n::trNoop("Two failures can go unnoticed.")},
+}};
+
 std::string failureHeadline(const DrillFinding& worst)
 {
     const std::size_t count = worst.run.failures.size();
-    if (count == 0 && worst.promise == DrillPromise::Notified && worst.id == makeFindingId(worst))
-        return worst.headline; // nobody is notified
-    if (count == 0)
-        return I18n::tr("A promise is broken even without a failure.") + " " + worst.headline;
-    if (worst.losesAllAlerts)
+    if (notifiesNobody(worst))
+        return worst.headline;
+    if (count > 0 && worst.losesAllAlerts)
         return count == 1 ? I18n::tr("One failure is enough to lose all alerts.")
                           : I18n::tr("Two failures are enough to lose all alerts.");
-    if (worst.promise == DrillPromise::Notified && worst.ruleCount > 1)
-        return formatText(count == 1 ? I18n::tr("One failure is enough to lose %2 alerts, such as %1.")
-                                     : I18n::tr("Two failures are enough to lose %2 alerts, such as %1."),
-            {worst.alerts.front(), std::to_string(worst.ruleCount)});
-    if (worst.promise == DrillPromise::Notified)
-        return formatText(count == 1 ? I18n::tr("One failure is enough to lose the alert %1.")
-                                     : I18n::tr("Two failures are enough to lose the alert %1."),
-            {worst.alerts.front()});
-    if (worst.promise == DrillPromise::Noticed)
-        return worst.headline;
-    return formatText(I18n::tr("If %1:"), {describeFailures(worst.run.failures)}) + " " + worst.headline;
+    return I18n::tr(brokenHeadlines.at(indexOf(worst.promise)).at(count));
 }
 
 std::string passHeadline(const DrillReport& report)
 {
     if (std::ranges::any_of(report.findings, &DrillFinding::isAccepted))
-        return I18n::tr("Apart from accepted findings, the promises hold for what was tried.");
+        return I18n::tr("Apart from accepted findings, no weak spot was found.");
+    return std::ranges::count(report.findings, Exemption::OnlyMachine, &DrillFinding::exemption) > 0
+        ? I18n::tr("The only weak spot found is that all servers share one machine.")
+        : I18n::tr("No weak spot was found.");
+}
+
+/// Says in how many failures the alerts arrived. The text ends with a space, or is empty.
+std::string describeArrivals(const DrillReport& report)
+{
     std::size_t arrived = 0, lost = 0;
     for (const DrillRow& row : report.rows) {
         const auto verdict = row.cells[indexOf(DrillPromise::Notified)].verdict;
         if (!row.failures.empty() && verdict > ReportVerdict::NotEvaluated)
             ++(verdict == ReportVerdict::Kept ? arrived : lost);
     }
-    std::string out = I18n::tr("The promises hold for what was tried.");
-    if (arrived + lost > 0)
-        out += " " +
-            formatText(I18n::tr("Your alerts arrived in %1 of %2 failures."),
-                {std::to_string(arrived), std::to_string(arrived + lost)});
+    if (arrived + lost == 0 || report.outcome != DrillReport::Outcome::NothingFound ||
+        std::ranges::any_of(report.findings, &DrillFinding::isAccepted))
+        return {};
+    std::string out = formatText(I18n::tr("Your alerts arrived in %1 of %2 failures."),
+        {std::to_string(arrived), std::to_string(arrived + lost)});
     if (lost > 0)
         out += " " +
             I18n::tr("No configuration helps in the other one.|No configuration helps in the other %n.", nullptr,
                 static_cast<int>(lost));
-    return out;
+    return out + " ";
 }
 
 std::string formatDoubtLocation(const SourceLocation& location)
@@ -68,10 +83,10 @@ std::string formatDoubtLocation(const SourceLocation& location)
 std::string doubtHeadline(const DrillDoubt& doubt)
 {
     if (!doubt.missingInput.empty())
-        return formatText(I18n::tr("The promises cannot be judged without %1."), {doubt.missingInput});
+        return formatText(I18n::tr("The cluster cannot be judged without %1."), {doubt.missingInput});
     return doubt.location.file.empty()
-        ? I18n::tr("The promises cannot be judged from these files.")
-        : formatText(I18n::tr("The promises cannot be judged, because of %1."), {formatDoubtLocation(doubt.location)});
+        ? I18n::tr("The cluster cannot be judged from these files.")
+        : formatText(I18n::tr("The cluster cannot be judged, because of %1."), {formatDoubtLocation(doubt.location)});
 }
 
 /// Returns the sentences that end the headline of a partial drill, each after a space.
@@ -135,7 +150,7 @@ void summarizeReport(DrillReport& report)
         report.headline = passHeadline(report);
     }
     report.headline += describePartialRun(report);
-    report.summary = makeSummary(report);
+    report.summary = trimSpace(describeArrivals(report) + makeSummary(report));
 }
 
 std::vector<std::string> describeCaveats(const DrillReport& report, std::size_t doubtsMax)

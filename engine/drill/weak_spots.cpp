@@ -38,6 +38,8 @@ WeakSpot::Harm harmOfFinding(const DrillReport& report, const DrillFinding& find
     using enum WeakSpot::Harm;
     if (finding.promise == DrillPromise::Notified)
         return finding.losesAllAlerts || report.notifiesNobody ? LosesAllAlerts : LosesAlerts;
+    if (finding.promise == DrillPromise::Noticed)
+        return GoesUnnoticed;
     return finding.promise == DrillPromise::InTime ? DelaysAlerts : NotifiesWrongly;
 }
 
@@ -99,20 +101,13 @@ std::optional<lab::DesignEdit> suggestRedundancy(const lab::ClusterDesign& desig
 
 } // namespace
 
-DrillOptions weakSpotOptions()
-{
-    using enum DrillPromise;
-    return {.promises = {Notified, InTime, Once, Truthful, Silenced}, .isBrief = true};
-}
-
 std::vector<WeakSpot> findWeakSpots(const DrillReport& report)
 {
     std::vector<WeakSpot> out;
     for (std::size_t i = 0; i < report.findings.size(); ++i) {
         const DrillFinding& finding = report.findings[i];
         const bool needsFailure = !finding.run.failures.empty();
-        // No configuration helps a cluster on one machine, but a second machine does.
-        if (finding.isUnavoidable() && finding.exemption != Exemption::OnlyMachine)
+        if (!finding.isWeakSpot())
             continue;
         WeakSpot spot{.findingIndex = i, .harm = harmOfFinding(report, finding)};
         for (const std::size_t row : needsFailure ? finding.rows : std::vector<std::size_t>())

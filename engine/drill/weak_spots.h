@@ -3,7 +3,7 @@
 // Reduces a drill's report to the failures that break a promise, for display in the cluster editor.
 
 #include "cluster/design/cluster_design.h"
-#include "drill/drill.h"
+#include "drill/report.h"
 
 #include <optional>
 #include <string>
@@ -14,7 +14,7 @@ namespace halab::drill {
 /// A finding of the drill that a change of the cluster can remove.
 struct WeakSpot {
     /// The worst is first. A wrong notification is a duplicate, a false "resolved", or one despite a silence.
-    enum class Harm { LosesAllAlerts, LosesAlerts, DelaysAlerts, NotifiesWrongly };
+    enum class Harm { LosesAllAlerts, LosesAlerts, DelaysAlerts, NotifiesWrongly, GoesUnnoticed };
 
     /// A part of the cluster whose failure has the finding's effect.
     struct Place {
@@ -30,10 +30,6 @@ struct WeakSpot {
     Harm harm = Harm::LosesAlerts;
     std::vector<Place> places = {}; ///< Empty if the harm needs no failure.
 };
-
-/// Returns the options of a drill that looks for weak spots. It tries each failure at one moment: processes first, then
-/// machines and zones, then links. It does not judge whether a failure is noticed, because the export adds those rules.
-DrillOptions weakSpotOptions();
 
 /// Returns the weak spots that `report` has so far, the worst first.
 std::vector<WeakSpot> findWeakSpots(const DrillReport& report);

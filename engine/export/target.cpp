@@ -107,25 +107,18 @@ Status verifyOptionsFitTarget(const ExportTarget& target, const ExportOptions& o
     return {};
 }
 
-/// Chooses the guarantees (ExportPromise) to test in a simulated run of the exported files, and adds them to
-/// `out.trialPlan`. Includes the guarantee of each verification step. The other guarantees depend on which servers are
-/// exported.
-void addPromises(const ExportPlan& plan, ExportResult& out)
+/// Returns the messages of the errors and warnings in `design` whose rule finds nothing in the export.
+std::vector<std::string> findCorrectedFaults(
+    const deploy::Deployment& design, const std::vector<lint::CheckFinding>& exportFindings)
 {
-    auto& promises = out.trialPlan.promises;
-    for (const RunbookStep& proof : out.runbook.verification)
-        if (proof.promise)
-            promises.insert(*proof.promise);
-    if (!plan.prometheus.empty())
-        promises.insert(ExportPromise::AllServersScraped);
-    if (!plan.alertmanager.empty())
-        promises.insert(ExportPromise::TestAlert);
-    if (!out.trialPlan.prometheusDownAlert.empty())
-        promises.insert(ExportPromise::PrometheusStops);
-    if (plan.alertmanager.size() > 1)
-        promises.insert(ExportPromise::AlertmanagerStops);
-    if (!plan.prometheus.empty() && !plan.alertmanager.empty())
-        promises.insert(ExportPromise::HeartbeatArrives);
+    deploy::DeploymentInput source;
+    source.deployment = design;
+    std::vector<std::string> out;
+    for (const lint::CheckFinding& finding : lint::checkDeployment(source))
+        if (finding.severity != lint::Severity::Hint &&
+            std::ranges::count(exportFindings, finding.rule, &lint::CheckFinding::rule) == 0)
+            addNoteOnce(out, finding.message);
+    return out;
 }
 
 /// Returns an error if a known secret appears outside the folder for secrets.
@@ -167,7 +160,8 @@ bool notifiesNobody(const ExportPlan& plan, const deploy::Deployment& exported, 
 void dropResolvedPromiseIfUnsent(const ExportPlan& plan, const AlertingSetup& exported, Runbook& runbook)
 {
     const auto& rules = exported.rulesNamed(plan.prometheusDownAlert);
-    const auto step = std::ranges::find(runbook.verification, ExportPromise::PrometheusReturns, &RunbookStep::promise);
+    const auto step =
+        std::ranges::find(runbook.verification, RunbookStep::Purpose::PrometheusReturns, &RunbookStep::purpose);
     if (rules.empty() || step == runbook.verification.end())
         return;
     auto receivers = exported.deliver(rules.front(), predictSeriesLabels(rules.front().text)).receivers;
@@ -175,7 +169,7 @@ void dropResolvedPromiseIfUnsent(const ExportPlan& plan, const AlertingSetup& ex
     if (receivers.empty() ||
         std::ranges::any_of(receivers, [](const auto& entry) { return entry.second.sendsResolved; }))
         return;
-    step->promise.reset();
+    step->purpose = RunbookStep::Purpose::Other;
     step->description = "Start it again. No notification says so, unless you give the receiver " +
         markdownCode(receivers.begin()->first) + " `send_resolved: true`.";
 }
@@ -292,10 +286,6 @@ Result<ExportResult> exportDeployment(
     out.omissionNotes = plan->omissionNotes;
     out.changeNotes = plan->changeNotes;
     out.serverCount = plan->prometheus.size() + plan->alertmanager.size();
-    out.trialPlan = {.promises = {ExportPromise::ServersStart},
-        .prometheusDownAlert = plan->prometheusDownAlert,
-        .severity = plan->severity,
-        .heartbeatAlert = plan->heartbeatAlert};
     reportOmittedServices(source, *plan, out);
     target.write(*plan, out);
     reportPlacementChanges(target, *plan, out);
@@ -328,7 +318,8 @@ Result<ExportResult> exportDeployment(
     std::ranges::move(findRulesRefusedByPromtool(*plan, after), std::back_inserter(out.newErrors));
     out.notifiesNobody = notifiesNobody(*plan, *exported, after);
     dropResolvedPromiseIfUnsent(*plan, after, out.runbook);
-    addPromises(*plan, out);
+    if (deployment.hasRealIntervals)
+        out.correctedFaults = findCorrectedFaults(deployment, out.findings);
     const auto exampleAlerts = listExampleAlerts(after);
     addReceiverVerification(*plan, exampleAlerts, out.runbook);
     addShippedTests(*plan, exampleAlerts, out);

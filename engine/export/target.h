@@ -6,12 +6,14 @@
 #include "base/result.h"
 #include "deploy/annotated_line.h"
 #include "deploy/deployment.h"
+#include "drill/cluster_verdict.h"
 #include "export/documents/runbook.h"
-#include "export/promise.h"
 #include "export/releases.h"
 #include "export/review/alert_fate.h"
+#include "export/trial_plan.h"
 #include "lint/finding.h"
 
+#include <optional>
 #include <span>
 #include <string>
 #include <string_view>
@@ -91,10 +93,10 @@ struct ExportResult {
     std::vector<std::string> newErrors;
     std::size_t serverCount = 0;
     bool notifiesNobody = false; ///< No alert but the heartbeat can reach a receiver with an integration.
-    TrialPlan trialPlan; ///< The expected behaviours to verify in a simulated test run of the export.
-    /// The result of testing each high-availability guarantee on the exported files. Empty if they have not been
-    /// tested.
-    std::vector<PromiseOutcome> outcomes;
+    /// For a design: the errors and warnings of `halab check` that the export has corrected.
+    std::vector<std::string> correctedFaults;
+    TrialPlan trialPlan;
+    std::optional<drill::ClusterVerdict> verdict; ///< On the exported files. std::nullopt if they were not tried.
 
     /// Returns the file with this path, or nullptr.
     const ExportedFile* file(std::string_view path) const;
@@ -131,7 +133,7 @@ deploy::DeploymentInput readExportBack(const ExportResult& exported);
 Result<ExportResult> exportDeployment(
     const deploy::Deployment& deployment, const ExportTarget& target, const ExportOptions& options);
 
-/// Adds README.md, RECIPES.md and REPORT.md, or replaces them. Call it again after changing the outcomes or the
+/// Adds README.md, RECIPES.md and REPORT.md, or replaces them. Call it again after changing the verdict or the
 /// runbook.
 void writeExportDocuments(ExportResult& exported);
 

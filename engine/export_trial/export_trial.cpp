@@ -1,8 +1,10 @@
 #include "export_trial/export_trial.h"
 
 #include "base/i18n.h"
+#include "base/text.h"
+#include "convert/export_additions.h"
 #include "deploy/sources/source.h"
-#include "export/plan.h"
+#include "rootcause/doubts.h"
 
 #include <algorithm>
 #include <utility>
@@ -11,48 +13,62 @@ namespace halab::export_trial {
 
 namespace {
 
-TrialSteps readBackAndBeginTrial(const exports::ExportResult& exported, const TrialProgress& progress)
+/// Returns the export as it will be once the user has replaced the lab's webhook with real services.
+exports::ExportResult withOutsideServices(exports::ExportResult exported)
 {
-    deploy::Deployment deployment = exports::readExportBack(exported).deployment;
-    const deploy::Deployment resolved = exports::withoutOperator(deployment).value_or(deployment);
-    for (std::size_t i = 0; i < deployment.servers.size(); ++i) // Many fields of the operator become flags.
-        deployment.servers[i].flags = resolved.servers[i].flags;
-    std::size_t count = 0;
-    for (deploy::DeployedServer& server : deployment.servers) {
-        count += server.prometheus || server.alertmanager ? 1 : 0;
-        if (!server.version && server.image.empty()) // Assume the packages of Debian 13.
-            server.version = exports::debianReleaseOf(server.kind, true).version;
-    }
-    if (count == exported.serverCount)
-        return beginTrial(deployment, exported.trialPlan, progress);
-    const auto reason = formatText(I18n::tr("HA Lab finds %1 of the %2 servers when it reads these files back."),
-        {std::to_string(count), std::to_string(exported.serverCount)});
-    return [plan = exported.trialPlan, reason] { return skippedTrialOutcomes(plan, reason); };
+    for (exports::ExportedFile& file : exported.files)
+        for (deploy::AnnotatedLine& line : file.lines) {
+            // The heartbeat comes first, because its URL may begin with that of the notifications.
+            for (const std::string& url : exported.trialPlan.labHeartbeatUrls)
+                replaceAll(line.text, url, convert::assumedHeartbeatUrl);
+            for (const std::string& url : exported.trialPlan.labNotificationUrls)
+                replaceAll(line.text, url, "http://notifications.example/");
+        }
+    return exported;
 }
 
 } // namespace
 
-std::function<std::optional<exports::ExportResult>()> beginExportTrial(
-    exports::ExportResult exported, TrialProgress progress)
+Result<rootcause::DrillInput> makeTrialInput(const exports::ExportResult& exported)
 {
-    return [what = std::move(exported), progress = std::move(progress),
-               steps = TrialSteps()]() mutable -> std::optional<exports::ExportResult> {
-        if (!steps)
-            steps = readBackAndBeginTrial(what, progress);
-        auto outcomes = steps();
-        if (!outcomes)
-            return std::nullopt;
-        what.outcomes = std::move(*outcomes);
-        exports::writeExportDocuments(what);
-        return std::move(what);
-    };
+    const deploy::DeploymentInput files = exports::readExportBack(withOutsideServices(exported));
+    const auto count = static_cast<std::size_t>(std::ranges::count_if(files.deployment.servers,
+        [](const deploy::DeployedServer& server) { return server.prometheus || server.alertmanager; }));
+    if (count != exported.serverCount)
+        return fail(ErrorKind::NotFound,
+            formatText(I18n::tr("HA Lab finds %1 of the %2 servers when it reads these files back."),
+                {std::to_string(count), std::to_string(exported.serverCount)}));
+    auto input = rootcause::makeDrillInput(files);
+    HALAB_TRY(input);
+    const exports::TrialPlan& plan = exported.trialPlan;
+    for (const auto& [receiver, reason] : plan.brokenReceivers)
+        input->doubts.push_back(
+            {.text = reason, .promises = rootcause::promisesAffectedBy(deploy::AlertingImpact::Delivery)});
+    if (!plan.labHeartbeatUrls.empty())
+        input->cluster.caveats.push_back(I18n::tr(
+            "This assumes that you send the heartbeat to a service outside your machines. Its URL is still missing."));
+    if (!plan.brokenAddresses.empty())
+        input->cluster.caveats.push_back(
+            formatText(I18n::tr("Stand-ins answered at these addresses, where nothing will answer for real: %1."),
+                {joined(plan.brokenAddresses)}));
+    return input;
+}
+
+exports::ExportResult withVerdict(exports::ExportResult exported, drill::ClusterVerdict verdict)
+{
+    exported.verdict = std::move(verdict);
+    exports::writeExportDocuments(exported);
+    return exported;
 }
 
 exports::ExportResult runExportTrial(exports::ExportResult exported, const TrialProgress& progress)
 {
-    for (const auto step = beginExportTrial(std::move(exported), progress);;)
-        if (auto out = step())
-            return std::move(*out);
+    auto input = makeTrialInput(exported);
+    if (!input)
+        return withVerdict(std::move(exported), rootcause::makeVerdict(rootcause::resultOfError(input.error())));
+    rootcause::DeploymentDrill drill(std::move(*input), optionsFor(trialDepth));
+    drill.finish({}, [&] { return progress && !progress(drill.completedRunCount(), drill.runCount()); });
+    return withVerdict(std::move(exported), makeVerdict(drill.result()));
 }
 
 } // namespace halab::export_trial

@@ -1,18 +1,27 @@
 #pragma once
 
-// Tests an export before it is written: its files are read back like any user's, and run in a trial.
+// Tries an export before it is written. Its files are read back and judged as `halab drill` would judge the folder.
 
 #include "export/target.h"
-#include "export_trial/trial.h"
+#include "rootcause/judge.h"
+
+#include <cstddef>
+#include <functional>
 
 namespace halab::export_trial {
 
-/// Tests the exported configuration in a simulation. Returns the export with the outcomes recorded in its results and
-/// described in its documents.
+inline constexpr rootcause::JudgeDepth trialDepth = rootcause::JudgeDepth::EachPart;
+
+/// Returns the exported files as the input of a drill, or the reason why they cannot be simulated.
+Result<rootcause::DrillInput> makeTrialInput(const exports::ExportResult& exported);
+
+/// Returns `exported` with `verdict`, which its documents then describe.
+exports::ExportResult withVerdict(exports::ExportResult exported, drill::ClusterVerdict verdict);
+
+/// Called with the numbers of finished and planned runs. Return false to cancel.
+using TrialProgress = std::function<bool(std::size_t done, std::size_t total)>;
+
+/// Drills makeTrialInput() on all cores, and returns the export with its verdict.
 exports::ExportResult runExportTrial(exports::ExportResult exported, const TrialProgress& progress = {});
-/// Returns a step function for runExportTrial(), for callers that must repaint between steps. Call the function
-/// repeatedly. It returns std::nullopt until the trial is finished, and then the export.
-std::function<std::optional<exports::ExportResult>()> beginExportTrial(
-    exports::ExportResult exported, TrialProgress progress);
 
 } // namespace halab::export_trial

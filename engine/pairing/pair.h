@@ -5,6 +5,7 @@
 
 #include "base/edit/text_edit.h"
 #include "deploy/sources/source.h"
+#include "drill/cluster_verdict.h"
 #include "lint/finding.h"
 #include "pairing/rollout/actions.h"
 
@@ -24,15 +25,6 @@ struct PairOptions {
     std::set<deploy::ServerKind> kinds = {deploy::ServerKind::Prometheus, deploy::ServerKind::Alertmanager};
 };
 
-/// What a receiver gets during a failure, from best to worst.
-enum class PageOutcome { NotTried, OnePage, TwoPages, SomePages, NoPage };
-std::string describeOutcome(PageOutcome outcome);
-
-struct FailureComparison {
-    std::string failure; ///< What fails, such as "A machine".
-    PageOutcome before = PageOutcome::NotTried, after = PageOutcome::NotTried;
-};
-
 /// Why lines were added, by file and by the index of the line.
 using LineReasons = std::map<std::string, std::vector<std::string>>;
 
@@ -49,12 +41,16 @@ struct PairResult {
     std::vector<std::string> notes = {}; ///< Routine facts about the patch, such as the ports that it opens.
     std::vector<std::string> stillSingle = {};
     bool hasSingleReceiver = false; ///< True if notifications pass a program on the first of two machines.
-    std::vector<FailureComparison> failures = {};
-    std::vector<std::string> assumptions = {}; ///< What the simulation of `failures` could not know.
+    drill::ClusterVerdict verdict = {}; ///< On the pair. It has no rows if the pair could not be simulated.
+    drill::ClusterVerdict verdictToday = {}; ///< Has only the rows, for the files without the patch.
+    std::vector<std::string> assumptions = {}; ///< What the simulation could not know.
     std::vector<RolloutStep> rollout = {};
     deploy::Deployment deployment = {}; ///< As the changed files describe it.
     std::set<std::string> newServers = {}; ///< Their names in `deployment`.
 };
+
+/// Returns a paragraph for each problem that makes the verdict on the pair red.
+std::vector<std::string> describeWeakSpots(const PairResult& pair);
 
 Status validateOptions(const PairOptions& options);
 

@@ -1,12 +1,13 @@
 // Drills a deployment before and after it becomes a pair.
 
+#include "base/append_unique.h"
 #include "base/i18n.h"
 #include "base/ranges.h"
 #include "base/text.h"
 #include "convert/selection.h"
 #include "deploy/secrets.h"
 #include "drill/delivery_survey.h"
-#include "drill/drill.h"
+#include "drill/story.h"
 #include "drill/texts.h"
 #include "lint/linter.h"
 #include "lint/rule_table.h"
@@ -14,8 +15,7 @@
 #include "pairing/review.h"
 #include "redact/messages.h"
 #include "rootcause/baseline_findings.h"
-#include "rootcause/deployment_drill.h"
-#include "rootcause/drill_input.h"
+#include "rootcause/judge.h"
 
 #include <algorithm>
 #include <array>
@@ -25,42 +25,7 @@ namespace halab::pairing {
 
 namespace {
 
-using FailureKind = drill::DrillFailure::Kind;
-using drill::DrillPromise;
-
-enum ComparedFailure : std::size_t { PrometheusFails, AlertmanagerFails, MachineFails, LinkFails, NothingFails };
-
-struct TrialOutcomes {
-    std::array<PageOutcome, NothingFails + 1> pages = {};
-    std::vector<std::string> doubts = {}, standIns = {};
-    /// For each failure, a finding in which it loses an alert that a pair should keep.
-    std::array<std::optional<drill::DrillFinding>, NothingFails + 1> losses = {};
-    std::set<std::string> exporterAlerts = {}; ///< The alerts that are lost because their exporter is.
-};
-
-std::optional<ComparedFailure> classifyRow(const drill::DrillRow& row, const drill::DrillCluster& cluster)
-{
-    if (row.failures.empty())
-        return NothingFails;
-    const drill::DrillFailure& failure = row.failures.front();
-    if (failure.kind != FailureKind::Kill)
-        return failure.kind == FailureKind::MachineOff ? MachineFails : LinkFails;
-    for (const lab::NodeSpec& node : cluster.nodes)
-        if (node.name == failure.names.front() &&
-            (node.kind == lab::NodeKind::Prometheus || node.kind == lab::NodeKind::Alertmanager))
-            return node.kind == lab::NodeKind::Prometheus ? PrometheusFails : AlertmanagerFails;
-    return std::nullopt;
-}
-
-PageOutcome outcomeOf(const drill::DrillRow& row)
-{
-    using enum drill::DrillCell::Verdict;
-    const auto notified = row.cells.at(indexOf(DrillPromise::Notified)).verdict;
-    return notified < Kept                                         ? PageOutcome::NotTried
-        : notified > Kept                                          ? PageOutcome::NoPage
-        : row.cells.at(indexOf(DrillPromise::Once)).verdict > Kept ? PageOutcome::TwoPages
-                                                                   : PageOutcome::OnePage;
-}
+using drill::DrillPromise, drill::FailedPart;
 
 bool losesOnlyExporters(const drill::DrillFinding& finding, const drill::Scenario& scenario)
 {
@@ -70,43 +35,15 @@ bool losesOnlyExporters(const drill::DrillFinding& finding, const drill::Scenari
     });
 }
 
-TrialOutcomes drillPages(const Result<rootcause::DrillInput>& input, const PairProgress& progress)
+/// Returns the rows of the verdict on the files as they are today.
+std::vector<drill::VerdictRow> judgeToday(const deploy::DeploymentInput& source, const PairProgress& progress)
 {
+    const auto input = rootcause::makeDrillInput(source);
     if (!input)
-        return {.doubts = {input.error().toString()}};
-    drill::Drill drill(input->cluster,
-        {.promises = {DrillPromise::Notified, DrillPromise::Once},
-            .kinds = {FailureKind::Kill, FailureKind::MachineOff, FailureKind::MachinePartition},
-            .isBrief = true});
+        return {};
+    drill::Drill drill(input->cluster, optionsFor(rootcause::JudgeDepth::EachPart));
     drill.finish({}, [&] { return progress && !progress(drill.runsDone(), drill.runs()); });
-    const drill::DrillReport report = drill.report();
-    TrialOutcomes out;
-    for (const drill::DrillDoubt& doubt : input->doubts)
-        if (containsValue(doubt.promises, DrillPromise::Notified) && !containsValue(out.doubts, doubt.text))
-            out.doubts.push_back(doubt.text);
-    out.standIns = input->cluster.caveats;
-    if (report.rows.empty() || (report.notifiesNobody && !out.doubts.empty())) {
-        out.doubts.push_back(report.headline);
-        return out;
-    }
-    for (const drill::DrillRow& row : report.rows) {
-        const auto failure = classifyRow(row, input->cluster);
-        if (!failure)
-            continue;
-        PageOutcome outcome = outcomeOf(row);
-        if (const auto& index = row.cells.at(indexOf(DrillPromise::Notified)).findingIndex) {
-            const drill::DrillFinding& finding = report.findings.at(*index);
-            if ((*failure == MachineFails || *failure == LinkFails) && !finding.isUnavoidable() &&
-                losesOnlyExporters(finding, *drill.scenario())) {
-                outcome = PageOutcome::SomePages;
-                out.exporterAlerts.insert(finding.alerts.begin(), finding.alerts.end());
-            } else {
-                out.losses.at(*failure) = finding;
-            }
-        }
-        out.pages.at(*failure) = std::max(out.pages.at(*failure), outcome);
-    }
-    return out;
+    return listVerdictRows(drill.report());
 }
 
 /// Returns the cause with the file of the line to change, and its advice.
@@ -120,21 +57,15 @@ std::string describeCause(const rootcause::RootCause& cause, const edit::FileTex
     return out.toString();
 }
 
-/// Returns a refusal with the drill's cause and repair for a promise that `failures` break.
-PairResult refuseWithCause(const std::string& headline, const rootcause::DrillInput& input, DrillPromise promise,
-    const std::vector<drill::DrillFailure>& failures, const edit::FileTexts& changedFiles)
+/// Returns a refusal with the drill's `cause`, which may be nullptr, and with its repair.
+PairResult refuseWithCause(
+    const std::string& headline, const rootcause::RootCause* cause, const edit::FileTexts& changedFiles)
 {
-    drill::DrillOptions options{.simultaneousFailures = 0, .promises = {promise}, .isBrief = true};
-    if (!failures.empty())
-        options.explicitFailures = {failures};
-    rootcause::DeploymentDrill drill(input, options);
-    drill.finish();
-    const auto causes = drill.result().causes;
-    if (causes.empty())
+    if (cause == nullptr)
         return {.problem = headline};
-    PairResult out{.problem = headline + " " + describeCause(causes.front(), changedFiles)};
-    if (causes.front().isAdviceProven())
-        for (const edit::ChangedLines& lines : causes.front().repair->changedLines) {
+    PairResult out{.problem = headline + " " + describeCause(*cause, changedFiles)};
+    if (cause->isAdviceProven())
+        for (const edit::ChangedLines& lines : cause->repair->changedLines) {
             out.manualLines.push_back(lines.location.file + ":");
             for (const std::string& line : lines.before)
                 out.manualLines.push_back("- " + line);
@@ -245,51 +176,84 @@ bool spoilsPair(const deploy::Deployment& deployment, const lint::CheckFinding& 
         (finding.rule == lint::replicasOnSameNode.id && std::ranges::any_of(finding.servers, isAlertmanager));
 }
 
-/// Returns the failures that must lose no alert.
-std::vector<ComparedFailure> listSurvivedFailures(const PairResult& pair, const PairOptions& options)
+/// Returns the parts whose failure must lose no alert.
+std::vector<FailedPart> listSurvivedFailures(const PairResult& pair, const PairOptions& options)
 {
     const bool hasPrometheusPair = pair.deployment.serversOfKind(deploy::ServerKind::Prometheus).size() > 1,
                hasAlertmanagerPair = pair.deployment.serversOfKind(deploy::ServerKind::Alertmanager).size() > 1;
-    std::vector<ComparedFailure> out{NothingFails};
+    std::vector<FailedPart> out{FailedPart::Nothing};
     if (hasPrometheusPair)
-        out.push_back(PrometheusFails);
+        out.push_back(FailedPart::Prometheus);
     if (hasAlertmanagerPair)
-        out.push_back(AlertmanagerFails);
+        out.push_back(FailedPart::Alertmanager);
     if (hasPrometheusPair && hasAlertmanagerPair && !options.machines.empty() && !pair.newServers.empty() &&
         !pair.hasSingleReceiver)
-        out.push_back(MachineFails);
+        out.push_back(FailedPart::Machine);
     return out;
 }
 
-/// Returns a refusal if the simulated pair loses or repeats a page.
-std::optional<PairResult> judgeOutcomes(const rootcause::DrillInput& input, const PairResult& pair,
-    const PairOptions& options, const TrialOutcomes& before, const TrialOutcomes& after)
+/// Returns a refusal if the simulated pair loses or repeats a page. Otherwise notes in `pair` which alerts depend on
+/// one machine. A finding counts even if it is in doubt, because a missing patch does no harm.
+std::optional<PairResult> findReasonToRefuse(
+    const rootcause::DeploymentDrill& drill, const PairOptions& options, PairResult& pair)
 {
-    for (const ComparedFailure failure : listSurvivedFailures(pair, options))
-        if (const auto& loss = after.losses.at(failure))
-            return refuseWithCause(before.pages[NothingFails] == PageOutcome::NoPage && failure == NothingFails
+    const rootcause::DeploymentDrillResult result = drill.resultWithoutDoubts();
+    const auto findingOf = [&](const drill::DrillRow& row, DrillPromise promise) {
+        return row.cells.at(indexOf(promise)).findingIndex;
+    };
+    const auto survived = listSurvivedFailures(pair, options);
+    const drill::VerdictRow* today = pair.verdictToday.row(FailedPart::Nothing);
+    std::set<std::string> exporterAlerts;
+    for (const drill::DrillRow& row : result.report.rows) {
+        const auto index = findingOf(row, DrillPromise::Notified);
+        if (!index)
+            continue;
+        const drill::DrillFinding& loss = result.report.findings.at(*index);
+        if (loss.isLossToday() && !notifiesNobody(loss))
+            continue; // reviewDeliveries() has weighed it.
+        if ((row.part == FailedPart::Machine || row.part == FailedPart::GossipLink) && !loss.isUnavoidable() &&
+            losesOnlyExporters(loss, *drill.scenario()))
+            exporterAlerts.insert(loss.alerts.begin(), loss.alerts.end());
+        else if (containsValue(survived, row.part))
+            return refuseWithCause(
+                loss.isLossToday() && today != nullptr && today->effect == drill::FailureEffect::NoPage
                     ? I18n::tr("In a simulation, your servers lose alerts even today.")
-                    : formatText(I18n::tr("In a simulation, the pair loses an alert: %1"), {loss->headline}),
-                input, DrillPromise::Notified, loss->run.failures, pair.files);
-    if (after.pages[NothingFails] == PageOutcome::TwoPages)
-        return refuseWithCause(I18n::tr("In a simulation, the pair pages twice although nothing fails."), input,
-            DrillPromise::Once, {}, pair.files);
+                    : formatText(I18n::tr("In a simulation, the pair loses an alert: %1"), {loss.headline}),
+                result.causeOf(*index), pair.files);
+    }
+    if (const auto index = findingOf(result.report.rows.front(), DrillPromise::Once);
+        index && result.report.findings.at(*index).id == makeFindingId(result.report.findings.at(*index)))
+        return refuseWithCause(I18n::tr("In a simulation, the pair pages twice although nothing fails."),
+            result.causeOf(*index), pair.files);
+    if (!exporterAlerts.empty())
+        pair.stillSingle.push_back(formatText(
+            I18n::tr("Alerts such as %1 need an exporter that runs on only one machine."), {joined(exporterAlerts)}));
     return std::nullopt;
 }
 
-void addOutcomes(PairResult& pair, const TrialOutcomes& before, const TrialOutcomes& after)
+/// Judges the patched files. Returns `pair` with the verdict and its assumptions, or a refusal.
+PairResult judgePair(const deploy::DeploymentInput& today, const rootcause::DrillInput& patched, PairResult pair,
+    const PairOptions& options, const PairProgress& progress)
 {
-    if (!after.exporterAlerts.empty())
-        pair.stillSingle.push_back(
-            formatText(I18n::tr("Alerts such as %1 need an exporter that runs on only one machine."),
-                {joined(after.exporterAlerts)}));
-    const std::array<std::string, NothingFails> names{
-        "Prometheus", "Alertmanager", I18n::tr("A machine"), I18n::tr("The link between them")};
-    for (std::size_t i = 0; i < names.size(); ++i)
-        if (after.pages.at(i) != PageOutcome::NotTried)
-            pair.failures.push_back({names.at(i), before.pages.at(i), after.pages.at(i)});
-    for (const auto* texts : {&after.standIns, &after.doubts})
-        pair.assumptions.insert(pair.assumptions.end(), texts->begin(), texts->end());
+    rootcause::DeploymentDrill drill(patched, optionsFor(rootcause::JudgeDepth::EachPart));
+    drill.finish({}, [&] { return progress && !progress(drill.completedRunCount(), drill.runCount()); });
+    const drill::DrillReport report = drill.resultWithoutDoubts().report;
+    std::vector<std::string> doubts;
+    for (const drill::DrillDoubt& doubt : patched.doubts)
+        if (containsValue(doubt.promises, DrillPromise::Notified))
+            appendUnique(doubts, doubt.text);
+    pair.assumptions.insert(pair.assumptions.end(), patched.cluster.caveats.begin(), patched.cluster.caveats.end());
+    pair.assumptions.insert(pair.assumptions.end(), doubts.begin(), doubts.end());
+    if (report.rows.empty() ||
+        ((report.notifiesNobody || std::ranges::any_of(report.findings, drill::notifiesNobody)) &&
+            !(doubts.empty() && report.doubts.empty()))) {
+        pair.assumptions.push_back(report.headline);
+        return pair;
+    }
+    pair.verdict = makeVerdict(drill.result());
+    pair.verdictToday.rows = pair.files.empty() ? pair.verdict.rows : judgeToday(today, progress);
+    auto refusal = findReasonToRefuse(drill, options, pair);
+    return refusal ? std::move(*refusal) : std::move(pair);
 }
 
 PairResult tryPair(
@@ -308,14 +272,13 @@ PairResult tryPair(
     const auto drilled = rootcause::makeDrillInput(changed);
     if (const std::string loss = drilled ? reviewDeliveries(*drilled, findings, pair) : std::string(); !loss.empty())
         return {.problem = loss};
-    const TrialOutcomes after = drillPages(drilled, progress),
-                        before = pair.files.empty() ? after : drillPages(rootcause::makeDrillInput(input), progress);
-    if (auto refusal = drilled ? judgeOutcomes(*drilled, pair, options, before, after) : std::nullopt)
-        return std::move(*refusal);
-    addOutcomes(pair, before, after);
-    if (pair.files.empty() && pair.failures.empty())
+    if (drilled)
+        pair = judgePair(input, *drilled, std::move(pair), options, progress);
+    else
+        pair.assumptions.push_back(drilled.error().toString());
+    if (pair.problem.empty() && pair.files.empty() && pair.verdict.rows.empty())
         return {.problem = formatText(I18n::tr("There is nothing to add, but the pair could not be simulated. %1"),
-                    {after.doubts.empty() ? std::string() : after.doubts.front()})};
+                    {pair.assumptions.back()})};
     return pair;
 }
 
@@ -327,6 +290,8 @@ PairResult planAndTryPair(
         const std::size_t plannedWarningCount = planned.warnings.size();
         PairResult out = tryPair(input, std::move(planned), options, progress);
         out.problem = redact::redactMessage(out.problem, secrets);
+        for (std::string& line : out.manualLines)
+            line = redact::redactExcerpt(line, secrets);
         for (std::string& text : out.assumptions)
             text = redact::redactMessage(text, secrets);
         for (std::size_t i = plannedWarningCount; i < out.warnings.size(); ++i)
@@ -351,13 +316,13 @@ std::string findPairableDeployment(
 
 } // namespace
 
-std::string describeOutcome(PageOutcome outcome)
+std::vector<std::string> describeWeakSpots(const PairResult& pair)
 {
-    return outcome == PageOutcome::OnePage  ? I18n::tr("one page")
-        : outcome == PageOutcome::TwoPages  ? I18n::tr("two pages")
-        : outcome == PageOutcome::SomePages ? I18n::tr("some lost")
-        : outcome == PageOutcome::NoPage    ? I18n::tr("no page")
-                                            : "–";
+    std::vector<std::string> out;
+    for (const drill::VerdictProblem& problem : pair.verdict.problems)
+        if (problem.tone == drill::VerdictTone::Error)
+            out.push_back(describeProblem(problem));
+    return out;
 }
 
 PairResult makePair(const deploy::DeploymentInput& input, const PairOptions& options, const PairProgress& progress)

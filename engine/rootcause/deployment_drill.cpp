@@ -120,6 +120,8 @@ public:
     /// Finds out who gets which alert without a failure. Does nothing on later calls.
     void surveyBaseline();
     DeploymentDrillResult result() const;
+    /// Returns the findings and causes so far, including those that are in doubt.
+    DeploymentDrillResult collectResult() const;
 
     DrillInput input;
     std::unique_ptr<drill::Drill> drill;
@@ -131,8 +133,6 @@ public:
     std::function<bool()> isCancelled; ///< Set by DeploymentDrill::finish(). May be empty.
 
 private:
-    /// Returns the findings and causes so far, including those that are in doubt.
-    DeploymentDrillResult collectResult() const;
     void analyzeFinding(std::size_t findingIndex);
     void startRepairTest(RootCause& cause);
     void finishRepairTest(RootCause& cause);
@@ -320,6 +320,10 @@ DeploymentDrillResult DeploymentDrill::State::result() const
 {
     DeploymentDrillResult out = collectResult();
     applyDoubts(input, m_checkFindings, out);
+    for (const lint::CheckFinding& finding : m_checkFindings)
+        if (finding.severity != lint::Severity::Hint && !(input.isAcceptedInCheck && input.isAcceptedInCheck(finding)))
+            out.checkRules.push_back(finding.rule);
+    out.isAsExported = input.designedCluster.has_value();
     redactResult(out, m_secrets);
     return out;
 }
@@ -370,6 +374,7 @@ std::size_t DeploymentDrill::runCount() const { return m_state->drill->runs(); }
 std::size_t DeploymentDrill::completedRunCount() const { return m_state->drill->runsDone(); }
 bool DeploymentDrill::isAnalyzing() const { return m_state->report && !m_state->isFinished; }
 DeploymentDrillResult DeploymentDrill::result() const { return m_state->result(); }
+DeploymentDrillResult DeploymentDrill::resultWithoutDoubts() const { return m_state->collectResult(); }
 std::shared_ptr<const drill::Scenario> DeploymentDrill::scenario() const
 {
     auto current = m_state->drill->scenario();

@@ -23,6 +23,9 @@ struct DeploymentDrillResult {
     /// The root causes of the drill's findings, in the order of the findings. Only findings that a better configuration
     /// could avoid have a cause. Several findings can share a cause. Empty until all runs are done.
     std::vector<RootCause> causes;
+    /// The rule of each error and warning of `halab check` that the user has not accepted.
+    std::vector<std::string> checkRules = {};
+    bool isAsExported = false; ///< The cluster is a design, and was drilled with what its export adds.
 
     /// Returns the cause of a finding, or nullptr if the finding is unavoidable or has not been analyzed yet.
     const RootCause* causeOf(std::size_t findingIndex) const;
@@ -48,6 +51,8 @@ public:
     /// Returns true if all failures have been simulated and the root causes of the findings are still being analyzed.
     bool isAnalyzing() const;
     DeploymentDrillResult result() const;
+    /// Returns the result with the findings that result() withholds because of doubts. Its texts may contain secrets.
+    DeploymentDrillResult resultWithoutDoubts() const;
     std::shared_ptr<const drill::Scenario> scenario() const;
     const DrillInput& input() const;
 

@@ -122,7 +122,9 @@ void removeFindings(const std::vector<bool>& isWithheld, DeploymentDrillResult& 
     for (drill::DrillRow& row : result.report.rows)
         for (drill::DrillCell& cell : row.cells)
             if (cell.findingIndex && isWithheld[*cell.findingIndex])
-                cell = {.verdict = drill::DrillCell::Verdict::NotEvaluated};
+                cell = {.verdict = drill::DrillCell::Verdict::NotEvaluated,
+                    .losesAllAlerts = cell.losesAllAlerts,
+                    .doubtedVerdict = cell.verdict};
             else if (cell.findingIndex)
                 cell.findingIndex = newIndexes.at(*cell.findingIndex);
 }
@@ -230,7 +232,7 @@ void applyDoubts(
         for (const drill::DrillPromise promise : drill::promises)
             if (drill::DrillCell& cell = row.cells.at(indexOf(promise));
                 cell.verdict == drill::DrillCell::Verdict::Kept && isInDoubt(promise))
-                cell = {.verdict = drill::DrillCell::Verdict::NotEvaluated};
+                cell = {.verdict = drill::DrillCell::Verdict::NotEvaluated, .doubtedVerdict = cell.verdict};
     drill::summarizeReport(report);
 }
 

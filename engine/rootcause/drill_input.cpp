@@ -5,6 +5,8 @@
 #include "base/i18n.h"
 #include "cluster/design/lab_text.h"
 #include "cluster/design/stand_ins.h"
+#include "convert/export_additions.h"
+#include "convert/lab_folder.h"
 #include "convert/placeholder_values.h"
 #include "convert/rejected_settings.h"
 #include "convert/selection.h"
@@ -117,6 +119,13 @@ Result<DrillInput> drillInputFromExercise(Result<lab::Exercise> exercise, const 
     out.cluster = {.nodes = exercise->nodes, .site = exercise->site, .notes = lab::parseHeaderNotes(exercise->text)};
     if (exercise->isCluster())
         out.cluster.nodes = lab::withStandIns(std::move(out.cluster.nodes), exercise->site);
+    if (const auto origin = lab::designOriginOf(*exercise);
+        exercise->timing.empty() && (origin == lab::DesignOrigin::Drawing || origin == lab::DesignOrigin::Workshop)) {
+        convert::setLabProperties(out.source.deployment, origin, exercise->title);
+        out.designedCluster = out.cluster;
+        out.cluster.nodes =
+            lab::withStandIns(convert::withExportAdditions(exercise->nodes, out.source.deployment), exercise->site);
+    }
     for (const lab::NodeSpec& node : out.cluster.nodes)
         if (node.isDerived)
             out.cluster.notes.push_back(convert::describeStandIn(node));

@@ -37,6 +37,11 @@ struct DrillInput {
     /// Returns true for a finding of `halab check` that the user has accepted. The drill does not repeat it.
     std::function<bool(const lint::CheckFinding&)> isAcceptedInCheck = {};
 
+    /// For a design: its cluster as it is drawn. `cluster` then also has what the export adds.
+    std::optional<drill::DrillCluster> designedCluster = {};
+
+    /// Returns the cluster that an edit or a repair changes.
+    const drill::DrillCluster& ownCluster() const { return designedCluster ? *designedCluster : cluster; }
     /// Returns the deployment that `halab check` judges.
     const deploy::Deployment& checkedDeployment() const { return ownDeployment ? *ownDeployment : source.deployment; }
 };
@@ -49,8 +54,7 @@ Result<DrillInput> makeDrillInput(const deploy::DeploymentInput& source);
 Result<DrillInput> makeDrillInput(deploy::Deployment deployment, convert::ClusterNodes cluster);
 
 /// Loads the lab in `folder`, which contains lab.yaml. An empty `timing` selects an exercise's first timing preset, and
-/// none for a cluster. Returns
-/// the lab loader's errors.
+/// none for a cluster. A design then gets what its export adds. Returns the lab loader's errors.
 Result<DrillInput> loadLabDrillInput(const Disk& disk, const std::string& folder, const std::string& timing = {});
 /// Loads an in-memory lab folder (ClusterFiles::files). The result's `source.files` holds only the files that the lab
 /// uses.

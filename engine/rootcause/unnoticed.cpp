@@ -132,9 +132,8 @@ std::optional<RootCause> detectUnnoticedFailure(const FindingContext& context)
         if (context.trace.lastHeartbeat() > context.windowStart)
             return std::nullopt;
         RootCause out{.keyword = "no-heartbeat",
-            .explanation =
-                I18n::tr("No server is left that could report the failure. No regular heartbeat arrived before, so "
-                         "nobody misses one."),
+            .explanation = I18n::tr("No server is left that could report the failure, and no service outside expects a "
+                                    "regular heartbeat."),
             .advice = I18n::tr(
                 "Send an alert that always fires, every minute or so, to an outside service that expects it.")};
         addCheckFinding(context, out, {lint::noDeadMansSwitch.id, lint::deadMansSwitchMuted.id});

@@ -2672,10 +2672,6 @@
         <translation>Ein Alarm läuft nach dem Vierfachen des Intervalls seiner Gruppe ab, oder von --rules.alert.resend-delay, wenn das länger ist. Halte beide für den Heartbeat bei einer Minute.</translation>
     </message>
     <message>
-        <source>No server is left that could report the failure. No regular heartbeat arrived before, so nobody misses one.</source>
-        <translation>Kein Server ist übrig, der den Ausfall melden könnte. Vorher kam kein regelmäßiger Heartbeat, also vermisst ihn niemand.</translation>
-    </message>
-    <message>
         <source>Send an alert that always fires, every minute or so, to an outside service that expects it.</source>
         <translation>Sende einen Alarm, der immer feuert, etwa jede Minute an einen externen Dienst, der ihn erwartet.</translation>
     </message>
@@ -2893,58 +2889,6 @@
     <message>
         <source>%1 servers use %2, because your files name that many.</source>
         <translation>%1 Server verwenden %2, weil deine Dateien so viele nennen.</translation>
-    </message>
-    <message>
-        <source>%1 does not see all the others.</source>
-        <translation>%1 sieht nicht alle anderen.</translation>
-    </message>
-    <message>
-        <source>These targets are down: %1.</source>
-        <translation>Diese Targets sind down: %1.</translation>
-    </message>
-    <message>
-        <source>%1 does not scrape %2.</source>
-        <translation>%1 scrapt %2 nicht.</translation>
-    </message>
-    <message>
-        <source>%1 goes to the receiver %2.</source>
-        <translation>%1 geht an den Empfänger %2.</translation>
-    </message>
-    <message>
-        <source>No notification for %1 comes within %2.</source>
-        <translation>Innerhalb von %2 kommt keine Benachrichtigung für %1.</translation>
-    </message>
-    <message>
-        <source>No notification came before.</source>
-        <translation>Vorher kam keine Benachrichtigung.</translation>
-    </message>
-    <message>
-        <source>Look at send_resolved of the receiver %1.</source>
-        <translation>Sieh dir send_resolved des Empfängers %1 an.</translation>
-    </message>
-    <message>
-        <source>It goes to the receiver %1, with pauses of up to %2.</source>
-        <translation>Er geht an den Empfänger %1, mit Pausen von bis zu %2.</translation>
-    </message>
-    <message>
-        <source>It goes to the receiver %1. The next one does not come within %2.</source>
-        <translation>Er geht an den Empfänger %1. Der nächste kommt nicht innerhalb von %2.</translation>
-    </message>
-    <message>
-        <source>These files do not contain all the servers that it needs.</source>
-        <translation>Diese Dateien enthalten nicht alle Server, die dafür nötig sind.</translation>
-    </message>
-    <message>
-        <source>A server does not start.</source>
-        <translation>Ein Server startet nicht.</translation>
-    </message>
-    <message>
-        <source>The trial was ended.</source>
-        <translation>Der Probelauf wurde beendet.</translation>
-    </message>
-    <message>
-        <source>The servers of HA Lab refuse a file: %1</source>
-        <translation>Die Server von HA Lab lehnen eine Datei ab: %1</translation>
     </message>
     <message>
         <source>HA Lab finds %1 of the %2 servers when it reads these files back.</source>
@@ -4797,22 +4741,6 @@
         <translation>%1 wird bei %2 stummgeschaltet</translation>
     </message>
     <message>
-        <source>A promise is broken even without a failure.</source>
-        <translation>Eine Zusage wird sogar ohne Ausfall gebrochen.</translation>
-    </message>
-    <message>
-        <source>One failure is enough to lose the alert %1.</source>
-        <translation>Ein Ausfall genügt, um den Alarm %1 zu verlieren.</translation>
-    </message>
-    <message>
-        <source>Two failures are enough to lose the alert %1.</source>
-        <translation>Zwei Ausfälle genügen, um den Alarm %1 zu verlieren.</translation>
-    </message>
-    <message>
-        <source>If %1:</source>
-        <translation>Angenommen, %1:</translation>
-    </message>
-    <message>
         <source>lost</source>
         <comment>an alert</comment>
         <translation>verloren</translation>
@@ -6152,46 +6080,6 @@
         <translation>ein anderer Alertmanager</translation>
     </message>
     <message>
-        <source>The servers start with these files.</source>
-        <translation>Die Server starten mit diesen Dateien.</translation>
-    </message>
-    <message>
-        <source>The Alertmanagers form one cluster.</source>
-        <translation>Die Alertmanager bilden einen Cluster.</translation>
-    </message>
-    <message>
-        <source>A test alert gives one notification.</source>
-        <translation>Ein Testalarm ergibt eine Benachrichtigung.</translation>
-    </message>
-    <message>
-        <source>When a Prometheus stops, you get one notification.</source>
-        <translation>Wenn ein Prometheus stoppt, bekommst du eine Benachrichtigung.</translation>
-    </message>
-    <message>
-        <source>When it starts again, you get one notification that the alert is resolved.</source>
-        <translation>Wenn er wieder startet, bekommst du eine Benachrichtigung, dass der Alarm resolved ist.</translation>
-    </message>
-    <message>
-        <source>When an Alertmanager stops, a test alert still gives one notification.</source>
-        <translation>Wenn ein Alertmanager stoppt, ergibt ein Testalarm weiterhin eine Benachrichtigung.</translation>
-    </message>
-    <message>
-        <source>DOES NOT HOLD: %1</source>
-        <translation>HÄLT NICHT: %1</translation>
-    </message>
-    <message>
-        <source>Not tried: %1</source>
-        <translation>Nicht ausprobiert: %1</translation>
-    </message>
-    <message>
-        <source>Holds: %1</source>
-        <translation>Hält: %1</translation>
-    </message>
-    <message>
-        <source>Holds after %1: %2</source>
-        <translation>Hält nach %1: %2</translation>
-    </message>
-    <message>
         <source>Without it, the Alertmanagers lose each other or do not start.</source>
         <translation>Ohne diese Zeile verlieren die Alertmanager einander oder starten nicht.</translation>
     </message>
@@ -6892,7 +6780,7 @@
     <message>
         <source>When %1: %2</source>
         <comment>prometheus-1 is killed</comment>
-        <translation>Fall „%1“: %2</translation>
+        <translation>Angenommen, %1: %2</translation>
     </message>
     <message>
         <source>%1, but this step does not ask for that.</source>
@@ -8915,26 +8803,6 @@
         <translation>Das ist ein anderes Deployment als %1 und wird deshalb weggelassen. Um es zu wählen: %2</translation>
     </message>
     <message>
-        <source>The alert can take %1, and the trial waits at most %2.</source>
-        <translation>Der Alarm kann %1 brauchen, und der Probelauf wartet höchstens %2.</translation>
-    </message>
-    <message>
-        <source>The trial would have to run %1 without --%2.</source>
-        <translation>Der Probelauf müsste %1 ohne --%2 starten.</translation>
-    </message>
-    <message>
-        <source>The trial would have to change the files of %1.</source>
-        <translation>Der Probelauf müsste die Dateien von %1 ändern.</translation>
-    </message>
-    <message>
-        <source>%1 sends alerts with TLS, and the trial has no certificates.</source>
-        <translation>%1 sendet Alarme mit TLS, und der Probelauf hat keine Zertifikate.</translation>
-    </message>
-    <message>
-        <source>%1 is scraped with TLS, and the trial has no certificates.</source>
-        <translation>%1 wird mit TLS gescrapt, und der Probelauf hat keine Zertifikate.</translation>
-    </message>
-    <message>
         <source>In affinity.podAntiAffinity of the %1 pods, use requiredDuringSchedulingIgnoredDuringExecution with topologyKey: kubernetes.io/hostname.</source>
         <translation>Nimm in affinity.podAntiAffinity der %1-Pods requiredDuringSchedulingIgnoredDuringExecution mit topologyKey: kubernetes.io/hostname.</translation>
     </message>
@@ -9220,14 +9088,6 @@
     <message>
         <source>Two failures are enough to lose all alerts.</source>
         <translation>Zwei Ausfälle genügen, um alle Alarme zu verlieren.</translation>
-    </message>
-    <message>
-        <source>One failure is enough to lose %2 alerts, such as %1.</source>
-        <translation>Ein Ausfall genügt, um %2 Alarme zu verlieren, etwa %1.</translation>
-    </message>
-    <message>
-        <source>Two failures are enough to lose %2 alerts, such as %1.</source>
-        <translation>Zwei Ausfälle genügen, um %2 Alarme zu verlieren, etwa %1.</translation>
     </message>
     <message>
         <source>Your alerts arrived in %1 of %2 failures.</source>
@@ -9724,13 +9584,6 @@
         <source>The demo has paused the lab.</source>
         <translation>Die Demo hat das Lab angehalten.</translation>
     </message>
-    <message numerus="yes">
-        <source>%n weak spot|%n weak spots</source>
-        <translation>
-            <numerusform>%n Schwachstelle</numerusform>
-            <numerusform>%n Schwachstellen</numerusform>
-        </translation>
-    </message>
     <message>
         <source>Another node had the name “%1” in this run. Choose another name.</source>
         <translation>Ein anderer Knoten hieß in diesem Lauf „%1“. Wähle einen anderen Namen.</translation>
@@ -9796,10 +9649,6 @@
         <translation>Die Adresse des Empfängers %1 ist noch einzutragen.</translation>
     </message>
     <message>
-        <source>Prometheus scrapes every exported server.</source>
-        <translation>Prometheus scrapt jeden exportierten Server.</translation>
-    </message>
-    <message>
         <source>This is a secret or a file of credentials, so it is kept out of this file.</source>
         <translation>Das ist ein Geheimnis oder eine Datei mit Zugangsdaten und steht deshalb nicht in dieser Datei.</translation>
     </message>
@@ -9858,17 +9707,6 @@
         <translation>
             <numerusform>%n Wert ist einzutragen: %1</numerusform>
             <numerusform>%n Werte sind einzutragen: %1</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>In a simulated trial, %1 of %2 promises held.</source>
-        <translation>Im simulierten Probelauf hielten %1 von %2 Versprechen.</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n promise was not tried.|%n promises were not tried.</source>
-        <translation>
-            <numerusform>%n Versprechen wurde nicht ausprobiert.</numerusform>
-            <numerusform>%n Versprechen wurden nicht ausprobiert.</numerusform>
         </translation>
     </message>
     <message>
@@ -10084,26 +9922,6 @@
     <message>
         <source>%1 via %2</source>
         <translation>%1 über %2</translation>
-    </message>
-    <message>
-        <source>Apart from accepted findings, the promises hold for what was tried.</source>
-        <translation>Abgesehen von akzeptierten Befunden halten die Zusagen für alles, was ausprobiert wurde.</translation>
-    </message>
-    <message>
-        <source>The promises hold for what was tried.</source>
-        <translation>Die Zusagen halten für alles, was ausprobiert wurde.</translation>
-    </message>
-    <message>
-        <source>The promises cannot be judged without %1.</source>
-        <translation>Die Zusagen lassen sich nicht beurteilen. Was fehlt: %1.</translation>
-    </message>
-    <message>
-        <source>The promises cannot be judged from these files.</source>
-        <translation>Die Zusagen lassen sich anhand dieser Dateien nicht beurteilen.</translation>
-    </message>
-    <message>
-        <source>The promises cannot be judged, because of %1.</source>
-        <translation>Die Zusagen lassen sich wegen %1 nicht beurteilen.</translation>
     </message>
     <message>
         <source>Only %1 of %2 runs were done.</source>
@@ -10546,10 +10364,6 @@
     <message>
         <source>List all Alertmanagers in --cluster.peer on each of them. Open the cluster port (9094 by default) between them for TCP and UDP.</source>
         <translation>Nenne auf jedem Alertmanager alle anderen in --cluster.peer. Öffne zwischen ihnen den Cluster-Port (Vorgabe: 9094) für TCP und UDP.</translation>
-    </message>
-    <message>
-        <source>The simulation could try %2 of the promises, and %1 held.</source>
-        <translation>Die Simulation konnte %2 der Versprechen ausprobieren. Davon gehalten: %1.</translation>
     </message>
     <message>
         <source>%1 says that %2 is resolved, but the alert only ran out: it was still firing when %3 last received it.</source>
@@ -11468,10 +11282,6 @@
         <translation>In REPORT.md steht, was sich geändert hat.</translation>
     </message>
     <message>
-        <source>The heartbeat arrives, and repeats.</source>
-        <translation>Der Heartbeat kommt an und wiederholt sich.</translation>
-    </message>
-    <message>
         <source>With samples that make it fire now, it does not fire in the export, which has %1.</source>
         <translation>Mit Messwerten, die ihn jetzt auslösen, wird er im Export mit %1 nicht ausgelöst.</translation>
     </message>
@@ -11498,14 +11308,6 @@
     <message>
         <source>The heartbeat reaches %1 every %2, and no longer every %3.</source>
         <translation>Der Heartbeat erreicht %1 alle %2 und nicht mehr alle %3.</translation>
-    </message>
-    <message>
-        <source>The heartbeat can take %1 to repeat, and the trial waits at most %2.</source>
-        <translation>Bis zur Wiederholung des Heartbeats kann es %1 dauern, und der Probelauf wartet höchstens %2.</translation>
-    </message>
-    <message>
-        <source>The trial cannot divide the targets among shards.</source>
-        <translation>Der Probelauf kann die Targets nicht auf Shards verteilen.</translation>
     </message>
     <message>
         <source>This cluster does not say what your files were when it was opened. Open them again.</source>
@@ -12191,10 +11993,6 @@ hochverfügbar</translation>
         <source>The receiver %1 has to connect without %2 after this export.</source>
         <translation>Der Empfänger %1 muss sich nach diesem Export ohne %2 verbinden.</translation>
     </message>
-    <message>
-        <source>The simulated trial fails, too.</source>
-        <translation>Auch der simulierte Probelauf schlägt fehl.</translation>
-    </message>
     <message numerus="yes">
         <source>%n alert works only after you fill in a value.|%n alerts work only after you fill in a value.</source>
         <translation>
@@ -12541,10 +12339,6 @@ hochverfügbar</translation>
     <message>
         <source>HA Lab finds no safe way to change %1.</source>
         <translation>HA Lab findet keinen sicheren Weg, %1 zu ändern.</translation>
-    </message>
-    <message>
-        <source>some lost</source>
-        <translation>teils verloren</translation>
     </message>
     <message>
         <source>Alerts such as %1 need an exporter that runs on only one machine.</source>
@@ -13897,6 +13691,227 @@ hochverfügbar</translation>
         <source>The alert about this failure goes only to the receiver that fails. Route it to a second receiver, too, such as %1.</source>
         <translation>Der Alert über diesen Ausfall geht nur an den Empfänger, der ausfällt. Leite ihn zusätzlich an einen zweiten Empfänger, etwa %1.</translation>
     </message>
+    <message>
+        <source>Nothing</source>
+        <translation>Nichts</translation>
+    </message>
+    <message>
+        <source>A Prometheus</source>
+        <translation>Ein Prometheus</translation>
+    </message>
+    <message>
+        <source>A load balancer</source>
+        <translation>Ein Load Balancer</translation>
+    </message>
+    <message>
+        <source>A zone</source>
+        <translation>Eine Zone</translation>
+    </message>
+    <message>
+        <source>Another link</source>
+        <translation>Eine andere Verbindung</translation>
+    </message>
+    <message>
+        <source>A receiver</source>
+        <translation>Ein Empfänger</translation>
+    </message>
+    <message>
+        <source>Two parts at once</source>
+        <translation>Zwei Teile zugleich</translation>
+    </message>
+    <message>
+        <source>Everything</source>
+        <translation>Alles</translation>
+    </message>
+    <message>
+        <source>not judged</source>
+        <translation>nicht beurteilt</translation>
+    </message>
+    <message>
+        <source>the heartbeat stops</source>
+        <translation>der Heartbeat bleibt aus</translation>
+    </message>
+    <message>
+        <source>two pages, as intended</source>
+        <translation>zwei Meldungen, wie vorgesehen</translation>
+    </message>
+    <message>
+        <source>nobody notices</source>
+        <translation>niemand bemerkt es</translation>
+    </message>
+    <message>
+        <source>a silenced page</source>
+        <translation>eine Meldung trotz Silence</translation>
+    </message>
+    <message>
+        <source>a false “resolved”</source>
+        <translation>ein falsches „resolved“</translation>
+    </message>
+    <message>
+        <source>a late page</source>
+        <translation>eine späte Meldung</translation>
+    </message>
+    <message>
+        <source>some pages lost</source>
+        <translation>einige Meldungen fehlen</translation>
+    </message>
+    <message>
+        <source>%1 (not certain)</source>
+        <translation>%1 (nicht sicher)</translation>
+    </message>
+    <message>
+        <source>If %1, and that ends: %2</source>
+        <translation>Angenommen, %1, und das endet: %2</translation>
+    </message>
+    <message>
+        <source>If %1: %2</source>
+        <translation>Angenommen, %1: %2</translation>
+    </message>
+    <message>
+        <source>Stops, pauses, restarts, slow receivers and the other links.</source>
+        <translation>Stopps, Pausen, Neustarts, langsame Empfänger und die anderen Verbindungen.</translation>
+    </message>
+    <message>
+        <source>An alert is lost even without a failure.</source>
+        <translation>Ein Alarm geht sogar ohne Ausfall verloren.</translation>
+    </message>
+    <message>
+        <source>One failure is enough to lose an alert.</source>
+        <translation>Ein Ausfall genügt, um einen Alarm zu verlieren.</translation>
+    </message>
+    <message>
+        <source>Two failures are enough to lose an alert.</source>
+        <translation>Zwei Ausfälle genügen, um einen Alarm zu verlieren.</translation>
+    </message>
+    <message>
+        <source>An alert is late even without a failure.</source>
+        <translation>Ein Alarm kommt sogar ohne Ausfall zu spät.</translation>
+    </message>
+    <message>
+        <source>One failure is enough to delay an alert.</source>
+        <translation>Ein Ausfall genügt, um einen Alarm zu verzögern.</translation>
+    </message>
+    <message>
+        <source>Two failures are enough to delay an alert.</source>
+        <translation>Zwei Ausfälle genügen, um einen Alarm zu verzögern.</translation>
+    </message>
+    <message>
+        <source>An alert pages twice even without a failure.</source>
+        <translation>Ein Alarm wird sogar ohne Ausfall zweimal gemeldet.</translation>
+    </message>
+    <message>
+        <source>One failure is enough to page twice.</source>
+        <translation>Ein Ausfall genügt für eine doppelte Meldung.</translation>
+    </message>
+    <message>
+        <source>Two failures are enough to page twice.</source>
+        <translation>Zwei Ausfälle genügen für eine doppelte Meldung.</translation>
+    </message>
+    <message>
+        <source>A firing alert is reported as resolved even without a failure.</source>
+        <translation>Ein aktiver Alarm wird sogar ohne Ausfall als behoben gemeldet.</translation>
+    </message>
+    <message>
+        <source>One failure is enough to report a firing alert as resolved.</source>
+        <translation>Ein Ausfall genügt, um einen aktiven Alarm als behoben zu melden.</translation>
+    </message>
+    <message>
+        <source>Two failures are enough to report a firing alert as resolved.</source>
+        <translation>Zwei Ausfälle genügen, um einen aktiven Alarm als behoben zu melden.</translation>
+    </message>
+    <message>
+        <source>A silenced alert pages even without a failure.</source>
+        <translation>Ein stummgeschalteter Alarm wird sogar ohne Ausfall gemeldet.</translation>
+    </message>
+    <message>
+        <source>One failure is enough to make a silenced alert page.</source>
+        <translation>Ein Ausfall genügt, damit ein stummgeschalteter Alarm gemeldet wird.</translation>
+    </message>
+    <message>
+        <source>Two failures are enough to make a silenced alert page.</source>
+        <translation>Zwei Ausfälle genügen, damit ein stummgeschalteter Alarm gemeldet wird.</translation>
+    </message>
+    <message>
+        <source>A failure can go unnoticed.</source>
+        <translation>Ein Ausfall kann unbemerkt bleiben.</translation>
+    </message>
+    <message>
+        <source>Two failures can go unnoticed.</source>
+        <translation>Zwei Ausfälle können unbemerkt bleiben.</translation>
+    </message>
+    <message>
+        <source>Apart from accepted findings, no weak spot was found.</source>
+        <translation>Außer den akzeptierten Befunden wurde keine Schwachstelle gefunden.</translation>
+    </message>
+    <message>
+        <source>The only weak spot found is that all servers share one machine.</source>
+        <translation>Die einzige gefundene Schwachstelle: Alle Server teilen sich eine Maschine.</translation>
+    </message>
+    <message>
+        <source>No weak spot was found.</source>
+        <translation>Es wurde keine Schwachstelle gefunden.</translation>
+    </message>
+    <message>
+        <source>The cluster cannot be judged without %1.</source>
+        <translation>Der Cluster lässt sich nicht beurteilen. Was fehlt: %1.</translation>
+    </message>
+    <message>
+        <source>The cluster cannot be judged from these files.</source>
+        <translation>Der Cluster lässt sich anhand dieser Dateien nicht beurteilen.</translation>
+    </message>
+    <message>
+        <source>The cluster cannot be judged, because of %1.</source>
+        <translation>Der Cluster lässt sich wegen %1 nicht beurteilen.</translation>
+    </message>
+    <message>
+        <source>The export corrects faults that your design still has.</source>
+        <translation>Der Export korrigiert Fehler, die der Entwurf noch hat.</translation>
+    </message>
+    <message>
+        <source>Stand-ins answered at these addresses, where nothing will answer for real: %1.</source>
+        <translation>An diesen Adressen haben Platzhalter geantwortet, in Wirklichkeit antwortet dort nichts: %1.</translation>
+    </message>
+    <message>
+        <source>The design is judged with the intervals, rules and heartbeat of its export.</source>
+        <translation>Der Entwurf wird mit den Intervallen, Regeln und dem Heartbeat seines Exports beurteilt.</translation>
+    </message>
+    <message>
+        <source>No failure was simulated.</source>
+        <translation>Es wurde kein Ausfall simuliert.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n typical failure was simulated. halab drill tries more.|%n typical failures were simulated. halab drill tries more.</source>
+        <translation>
+            <numerusform>%n typischer Ausfall wurde simuliert. halab drill probiert mehr.</numerusform>
+            <numerusform>%n typische Ausfälle wurden simuliert. halab drill probiert mehr.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n failure was simulated, at one moment.|%n failures were simulated, each at one moment.</source>
+        <translation>
+            <numerusform>%n Ausfall wurde zu einem Zeitpunkt simuliert.</numerusform>
+            <numerusform>%n Ausfälle wurden simuliert, jeder zu einem Zeitpunkt.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n failure was simulated.|%n failures were simulated.</source>
+        <translation>
+            <numerusform>%n Ausfall wurde simuliert.</numerusform>
+            <numerusform>%n Ausfälle wurden simuliert.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The cluster cannot be judged: %1</source>
+        <translation>Der Cluster lässt sich nicht beurteilen: %1</translation>
+    </message>
+    <message>
+        <source>This assumes that you send the heartbeat to a service outside your machines. Its URL is still missing.</source>
+        <translation>Dabei wird angenommen, dass der Heartbeat an einen Dienst außerhalb der Maschinen geht. Dessen URL fehlt noch.</translation>
+    </message>
+    <message>
+        <source>No server is left that could report the failure, and no service outside expects a regular heartbeat.</source>
+        <translation>Kein Server bleibt übrig, der den Ausfall melden könnte, und kein Dienst außerhalb erwartet einen regelmäßigen Heartbeat.</translation>
+    </message>
 </context>
 <context>
     <name>InspectorPages</name>
@@ -14796,18 +14811,6 @@ hochverfügbar</translation>
     <message>
         <source>Tried in a simulation</source>
         <translation>In einer Simulation erprobt</translation>
-    </message>
-    <message>
-        <source>If this fails</source>
-        <translation>Wenn dies ausfällt</translation>
-    </message>
-    <message>
-        <source>Today</source>
-        <translation>Heute</translation>
-    </message>
-    <message>
-        <source>As a pair</source>
-        <translation>Als Paar</translation>
     </message>
     <message>
         <source>Commands</source>
@@ -17298,14 +17301,6 @@ Klick blendet diese Zeitreihe aus. Strg+Klick zeigt nur diese.</translation>
         <translation>Ctrl+O</translation>
     </message>
     <message>
-        <source>Your files</source>
-        <translation>Deine Dateien</translation>
-    </message>
-    <message>
-        <source>Your cluster</source>
-        <translation>Dein Cluster</translation>
-    </message>
-    <message>
         <source>Open files…</source>
         <translation>Dateien öffnen…</translation>
     </message>
@@ -17342,10 +17337,6 @@ Klick blendet diese Zeitreihe aus. Strg+Klick zeigt nur diese.</translation>
         <translation>Andere Dateien öffnen…</translation>
     </message>
     <message>
-        <source>✓ No problems found in this cluster.</source>
-        <translation>✓ Keine Probleme in diesem Cluster gefunden.</translation>
-    </message>
-    <message>
         <source>Not checked yet.</source>
         <translation>Noch nicht geprüft.</translation>
     </message>
@@ -17356,10 +17347,6 @@ Klick blendet diese Zeitreihe aus. Strg+Klick zeigt nur diese.</translation>
     <message>
         <source>%1 has a different text there now. Correct it on its page Configuration.</source>
         <translation>%1 hat dort inzwischen einen anderen Text. Korrigiere ihn auf der Seite Konfiguration.</translation>
-    </message>
-    <message>
-        <source>No problems found, but not everything could be checked.</source>
-        <translation>Keine Probleme gefunden, aber nicht alles ließ sich prüfen.</translation>
     </message>
     <message>
         <source>Not checked:</source>
@@ -17374,24 +17361,8 @@ Klick blendet diese Zeitreihe aus. Strg+Klick zeigt nur diese.</translation>
         <translation>Ohne %1 verhält sich dieser Cluster nicht wie deiner.</translation>
     </message>
     <message>
-        <source>It runs with short intervals. Findings, weak spots, the drill and the export do not use them.</source>
-        <translation>Er läuft mit kurzen Intervallen. Befunde, Schwachstellen, Ausfalltest und Export verwenden sie nicht.</translation>
-    </message>
-    <message>
-        <source>It runs with the intervals of its files, so an alert can take minutes.</source>
-        <translation>Er läuft mit den Intervallen seiner Dateien, ein Alarm kann also Minuten brauchen.</translation>
-    </message>
-    <message>
-        <source>✓ No problems found in these files. “Weak spots” also tries what a failure would do.</source>
-        <translation>✓ Keine Probleme in diesen Dateien gefunden. „Schwachstellen“ probiert auch, was ein Ausfall bewirkt.</translation>
-    </message>
-    <message>
         <source>How this copy differs (%1)</source>
         <translation>Was an dieser Kopie anders ist (%1)</translation>
-    </message>
-    <message>
-        <source>The export adds a heartbeat alert and its route.</source>
-        <translation>Der Export fügt einen Heartbeat-Alarm und seine Route hinzu.</translation>
     </message>
     <message>
         <source>Apply to my files…</source>
@@ -17400,6 +17371,26 @@ Klick blendet diese Zeitreihe aus. Strg+Klick zeigt nur diese.</translation>
     <message>
         <source>Make it a pair</source>
         <translation>Zum Paar machen</translation>
+    </message>
+    <message>
+        <source>Advice</source>
+        <translation>Ratschläge</translation>
+    </message>
+    <message>
+        <source>The picture runs with short intervals. The verdict and the export do not use them.</source>
+        <translation>Das Bild läuft mit kurzen Intervallen. Das Urteil und der Export verwenden sie nicht.</translation>
+    </message>
+    <message>
+        <source>The picture runs with the intervals of its files, so an alert can take minutes.</source>
+        <translation>Das Bild läuft mit den Intervallen seiner Dateien, daher kann ein Alarm Minuten brauchen.</translation>
+    </message>
+    <message>
+        <source>There is no further advice.</source>
+        <translation>Es gibt keine weiteren Ratschläge.</translation>
+    </message>
+    <message>
+        <source>There is no further advice, but not everything could be checked.</source>
+        <translation>Es gibt keine weiteren Ratschläge, aber nicht alles ließ sich prüfen.</translation>
     </message>
 </context>
 <context>
@@ -18228,6 +18219,10 @@ ausgefallen für %2</translation>
         <source>Who gets what when nothing fails</source>
         <translation>Wer was bekommt, wenn nichts ausfällt</translation>
     </message>
+    <message>
+        <source>Try each failure at more moments</source>
+        <translation>Ausfälle zu mehr Zeitpunkten probieren</translation>
+    </message>
 </context>
 <context>
     <name>halab::app::DrillTable</name>
@@ -18862,8 +18857,8 @@ Zieh dann vom Punkt an einem Prometheus zu einem Alertmanager.</translation>
         <translation>Fortschritt des Probelaufs</translation>
     </message>
     <message>
-        <source>Trying %1 of %2: %3</source>
-        <translation>Probe %1 von %2: %3</translation>
+        <source>Simulating failures: %1 of %2 runs</source>
+        <translation>Ausfälle werden simuliert: %1 von %2 Läufen</translation>
     </message>
 </context>
 <context>
@@ -20956,8 +20951,8 @@ Firing: Alarme, die in Prometheus gerade firing sind.</translation>
         <translation>Als Fol&amp;ien speichern…</translation>
     </message>
     <message>
-        <source>Weak spots</source>
-        <translation>Schwachstellen</translation>
+        <source>Simulate failures after each edit</source>
+        <translation>Ausfälle nach jeder Änderung simulieren</translation>
     </message>
 </context>
 <context>
@@ -23105,10 +23100,6 @@ Firing: Alarme, die in Prometheus gerade firing sind.</translation>
         <translation>Regeln…</translation>
     </message>
     <message>
-        <source>Back to the findings</source>
-        <translation>Zurück zu den Befunden</translation>
-    </message>
-    <message>
         <source>Job or receiver</source>
         <translation>Job oder Empfänger</translation>
     </message>
@@ -23151,6 +23142,10 @@ Firing: Alarme, die in Prometheus gerade firing sind.</translation>
     <message>
         <source>Back to the form</source>
         <translation>Zurück zum Formular</translation>
+    </message>
+    <message>
+        <source>Back to the verdict</source>
+        <translation>Zurück zum Urteil</translation>
     </message>
 </context>
 <context>
@@ -24383,40 +24378,12 @@ Klicke, um die Verbindung zu trennen, wiederherzustellen oder zu verlangsamen</t
 <context>
     <name>halab::app::VerdictBar</name>
     <message>
-        <source>Weak spots</source>
-        <translation>Schwachstellen</translation>
+        <source>Verdict</source>
+        <translation>Urteil</translation>
     </message>
     <message>
-        <source>Mark each part whose failure loses or delays an alert</source>
-        <translation>Markiert jedes Teil, dessen Ausfall einen Alarm verliert oder verzögert</translation>
-    </message>
-    <message>
-        <source>Drill…</source>
-        <translation>Ausfalltest…</translation>
-    </message>
-    <message>
-        <source>Try each failure, and find the one that loses an alert (Ctrl+D)</source>
-        <translation>Jeden Ausfall durchspielen und den finden, bei dem ein Alarm verloren geht (Strg+D)</translation>
-    </message>
-    <message>
-        <source>Findings</source>
-        <translation>Befunde</translation>
-    </message>
-    <message>
-        <source>Show the findings beside the picture</source>
-        <translation>Die Befunde neben dem Bild zeigen</translation>
-    </message>
-    <message>
-        <source>Not checked yet.</source>
-        <translation>Noch nicht geprüft.</translation>
-    </message>
-    <message>
-        <source>Errors: %1. Warnings: %2.</source>
-        <translation>Fehler: %1. Warnungen: %2.</translation>
-    </message>
-    <message>
-        <source>“Weak spots” tries each failure.</source>
-        <translation>„Schwachstellen“ probiert jeden Ausfall aus.</translation>
+        <source>Show the verdict beside the picture</source>
+        <translation>Das Urteil neben dem Bild zeigen</translation>
     </message>
 </context>
 <context>
@@ -24564,92 +24531,6 @@ Klicke, um die Verbindung zu trennen, wiederherzustellen oder zu verlangsamen</t
     </message>
 </context>
 <context>
-    <name>halab::app::WeakSpotFinder</name>
-    <message>
-        <source>! failure loses all alerts</source>
-        <translation>! Ausfall verliert alle Alarme</translation>
-    </message>
-    <message>
-        <source>! failure loses alerts</source>
-        <translation>! Ausfall verliert Alarme</translation>
-    </message>
-    <message>
-        <source>! failure delays alerts</source>
-        <translation>! Ausfall verzögert Alarme</translation>
-    </message>
-    <message>
-        <source>Without any failure</source>
-        <translation>Ohne jeden Ausfall</translation>
-    </message>
-    <message>
-        <source>Tried %1 of %2 failures, each at one moment.</source>
-        <translation>%1 von %2 Ausfällen probiert, jeden zu einem Zeitpunkt.</translation>
-    </message>
-    <message>
-        <source>No failure was tried.</source>
-        <translation>Kein Ausfall wurde probiert.</translation>
-    </message>
-    <message>
-        <source>Trying the cluster without a failure.</source>
-        <translation>Der Cluster wird ohne Ausfall probiert.</translation>
-    </message>
-    <message>
-        <source>Looking for weak spots…</source>
-        <translation>Suche Schwachstellen…</translation>
-    </message>
-    <message>
-        <source>No weak spot found</source>
-        <translation>Keine Schwachstelle gefunden</translation>
-    </message>
-    <message>
-        <source>This cluster cannot be judged</source>
-        <translation>Dieser Cluster lässt sich nicht beurteilen</translation>
-    </message>
-    <message>
-        <source>Watch it</source>
-        <translation>Ansehen</translation>
-    </message>
-    <message>
-        <source>Fix it</source>
-        <translation>Beheben</translation>
-    </message>
-    <message>
-        <source>A running cluster cannot get this fix. Change your files.</source>
-        <translation>Ein laufender Cluster kann diese Korrektur nicht bekommen. Ändere deine Dateien.</translation>
-    </message>
-    <message>
-        <source>Marked: %1.</source>
-        <translation>Markiert: %1.</translation>
-    </message>
-    <message>
-        <source>! failure sends wrong notifications</source>
-        <translation>! Ausfall sendet falsche Meldungen</translation>
-    </message>
-    <message>
-        <source>Not tried: %1</source>
-        <translation>Nicht ausprobiert: %1</translation>
-    </message>
-    <message>
-        <source>Only the drill tries whether somebody learns of a failure.</source>
-        <translation>Nur der Ausfalltest prüft, ob jemand von einem Ausfall erfährt.</translation>
-    </message>
-</context>
-<context>
-    <name>halab::app::WeakSpotList</name>
-    <message>
-        <source>Fix: %1</source>
-        <translation>Abhilfe: %1</translation>
-    </message>
-    <message>
-        <source>Watch it</source>
-        <translation>Ansehen</translation>
-    </message>
-    <message>
-        <source>Fix it</source>
-        <translation>Beheben</translation>
-    </message>
-</context>
-<context>
     <name>halab::app::WebBuildNotice</name>
     <message>
         <source>Students cannot join with a browser, only with an installed HA Lab. %1</source>
@@ -24777,6 +24658,119 @@ Klicke, um die Verbindung zu trennen, wiederherzustellen oder zu verlangsamen</t
     <message>
         <source>The cluster starts again. You lose the changes that you have not saved.</source>
         <translation>Der Cluster startet neu. Deine ungespeicherten Änderungen gehen verloren.</translation>
+    </message>
+</context>
+<context>
+    <name>halab::app::VerdictRows</name>
+    <message>
+        <source>If this fails</source>
+        <translation>Wenn dies ausfällt</translation>
+    </message>
+    <message>
+        <source>Today</source>
+        <translation>Heute</translation>
+    </message>
+    <message>
+        <source>As a pair</source>
+        <translation>Als Paar</translation>
+    </message>
+</context>
+<context>
+    <name>halab::app::VerdictView</name>
+    <message>
+        <source>Looking for the cause…</source>
+        <translation>Die Ursache wird gesucht…</translation>
+    </message>
+    <message>
+        <source>Fix: %1</source>
+        <translation>Abhilfe: %1</translation>
+    </message>
+    <message>
+        <source>Fix it</source>
+        <translation>Beheben</translation>
+    </message>
+    <message>
+        <source>Watch it</source>
+        <translation>Ansehen</translation>
+    </message>
+    <message>
+        <source>Show the line</source>
+        <translation>Zeile zeigen</translation>
+    </message>
+</context>
+<context>
+    <name>halab::app::LiveVerdict</name>
+    <message>
+        <source>! failure loses all alerts</source>
+        <translation>! Ausfall verliert alle Alarme</translation>
+    </message>
+    <message>
+        <source>! failure loses alerts</source>
+        <translation>! Ausfall verliert Alarme</translation>
+    </message>
+    <message>
+        <source>! failure delays alerts</source>
+        <translation>! Ausfall verzögert Alarme</translation>
+    </message>
+    <message>
+        <source>! failure goes unnoticed</source>
+        <translation>! Ausfall bleibt unbemerkt</translation>
+    </message>
+    <message>
+        <source>! failure sends wrong notifications</source>
+        <translation>! Ausfall sendet falsche Meldungen</translation>
+    </message>
+    <message>
+        <source>Simulate failures</source>
+        <translation>Ausfälle simulieren</translation>
+    </message>
+    <message>
+        <source>Judge the cluster now, and again after each edit</source>
+        <translation>Den Cluster jetzt und nach jeder Änderung beurteilen</translation>
+    </message>
+    <message>
+        <source>Show all</source>
+        <translation>Alle zeigen</translation>
+    </message>
+    <message>
+        <source>Show the table of all simulated failures</source>
+        <translation>Die Tabelle aller simulierten Ausfälle zeigen</translation>
+    </message>
+    <message>
+        <source>Try more</source>
+        <translation>Mehr probieren</translation>
+    </message>
+    <message>
+        <source>Try each failure at each moment that matters, as halab drill does (Ctrl+D)</source>
+        <translation>Jeden Ausfall zu jedem wichtigen Zeitpunkt probieren, wie halab drill (Strg+D)</translation>
+    </message>
+    <message>
+        <source>Simulating failures…</source>
+        <translation>Ausfälle werden simuliert…</translation>
+    </message>
+    <message>
+        <source>No failure was simulated yet.</source>
+        <translation>Es wurde noch kein Ausfall simuliert.</translation>
+    </message>
+    <message>
+        <source>Looking for the causes…</source>
+        <translation>Die Ursachen werden gesucht…</translation>
+    </message>
+    <message>
+        <source>%1 of %2 runs are done.</source>
+        <translation>%1 von %2 Läufen sind fertig.</translation>
+    </message>
+    <message>
+        <source>Watch it</source>
+        <translation>Ansehen</translation>
+    </message>
+    <message>
+        <source>Fix it</source>
+        <translation>Beheben</translation>
+    </message>
+    <message>
+        <source>A running cluster cannot get this fix. Change your files.</source>
+        <translation>Ein laufender Cluster kann diese Korrektur nicht bekommen. Ändere deine Dateien.</translation>
     </message>
 </context>
 </TS>

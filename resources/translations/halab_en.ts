@@ -358,13 +358,6 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>%n weak spot|%n weak spots</source>
-        <translation>
-            <numerusform>%n weak spot</numerusform>
-            <numerusform>%n weak spots</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>REPORT.md has %n more reason.|REPORT.md has %n more reasons.</source>
         <translation>
             <numerusform>REPORT.md has %n more reason.</numerusform>
@@ -383,13 +376,6 @@
         <translation>
             <numerusform>%n value is to be filled in: %1</numerusform>
             <numerusform>%n values are to be filled in: %1</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n promise was not tried.|%n promises were not tried.</source>
-        <translation>
-            <numerusform>%n promise was not tried.</numerusform>
-            <numerusform>%n promises were not tried.</numerusform>
         </translation>
     </message>
     <message numerus="yes">
@@ -495,6 +481,27 @@
         <translation>
             <numerusform>Fill in %n value</numerusform>
             <numerusform>Fill in %n values</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n typical failure was simulated. halab drill tries more.|%n typical failures were simulated. halab drill tries more.</source>
+        <translation>
+            <numerusform>%n typical failure was simulated. halab drill tries more.</numerusform>
+            <numerusform>%n typical failures were simulated. halab drill tries more.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n failure was simulated, at one moment.|%n failures were simulated, each at one moment.</source>
+        <translation>
+            <numerusform>%n failure was simulated, at one moment.</numerusform>
+            <numerusform>%n failures were simulated, each at one moment.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n failure was simulated.|%n failures were simulated.</source>
+        <translation>
+            <numerusform>%n failure was simulated.</numerusform>
+            <numerusform>%n failures were simulated.</numerusform>
         </translation>
     </message>
 </context>

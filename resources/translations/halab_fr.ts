@@ -2672,10 +2672,6 @@
         <translation>Une alerte expire après quatre fois l&apos;intervalle de son groupe, ou --rules.alert.resend-delay s&apos;il est plus long. Gardez les deux à une minute pour le signal de vie.</translation>
     </message>
     <message>
-        <source>No server is left that could report the failure. No regular heartbeat arrived before, so nobody misses one.</source>
-        <translation>Il ne reste aucun serveur pour signaler la panne. Aucun signal de vie régulier n&apos;arrivait avant, donc personne ne l&apos;attend.</translation>
-    </message>
-    <message>
         <source>Send an alert that always fires, every minute or so, to an outside service that expects it.</source>
         <translation>Envoyez une alerte toujours active, environ chaque minute, à un service externe qui l&apos;attend.</translation>
     </message>
@@ -2893,58 +2889,6 @@
     <message>
         <source>%1 servers use %2, because your files name that many.</source>
         <translation>%1 serveurs utilisent %2, car vos fichiers en nomment autant.</translation>
-    </message>
-    <message>
-        <source>%1 does not see all the others.</source>
-        <translation>%1 ne voit pas tous les autres.</translation>
-    </message>
-    <message>
-        <source>These targets are down: %1.</source>
-        <translation>Ces cibles sont down : %1.</translation>
-    </message>
-    <message>
-        <source>%1 does not scrape %2.</source>
-        <translation>%1 ne collecte pas %2.</translation>
-    </message>
-    <message>
-        <source>%1 goes to the receiver %2.</source>
-        <translation>%1 va au destinataire %2.</translation>
-    </message>
-    <message>
-        <source>No notification for %1 comes within %2.</source>
-        <translation>Aucune notification pour %1 n&apos;arrive en %2.</translation>
-    </message>
-    <message>
-        <source>No notification came before.</source>
-        <translation>Aucune notification n&apos;est arrivée avant.</translation>
-    </message>
-    <message>
-        <source>Look at send_resolved of the receiver %1.</source>
-        <translation>Regardez send_resolved du destinataire %1.</translation>
-    </message>
-    <message>
-        <source>It goes to the receiver %1, with pauses of up to %2.</source>
-        <translation>Il va au destinataire %1, avec des pauses allant jusqu&apos;à %2.</translation>
-    </message>
-    <message>
-        <source>It goes to the receiver %1. The next one does not come within %2.</source>
-        <translation>Il va au destinataire %1. Le suivant n&apos;arrive pas en %2.</translation>
-    </message>
-    <message>
-        <source>These files do not contain all the servers that it needs.</source>
-        <translation>Ces fichiers ne contiennent pas tous les serveurs nécessaires.</translation>
-    </message>
-    <message>
-        <source>A server does not start.</source>
-        <translation>Un serveur ne démarre pas.</translation>
-    </message>
-    <message>
-        <source>The trial was ended.</source>
-        <translation>L&apos;essai a été interrompu.</translation>
-    </message>
-    <message>
-        <source>The servers of HA Lab refuse a file: %1</source>
-        <translation>Les serveurs de HA Lab refusent un fichier : %1</translation>
     </message>
     <message>
         <source>HA Lab finds %1 of the %2 servers when it reads these files back.</source>
@@ -4797,22 +4741,6 @@
         <translation>%1 est mise sous silence sur %2</translation>
     </message>
     <message>
-        <source>A promise is broken even without a failure.</source>
-        <translation>Une promesse est rompue même sans panne.</translation>
-    </message>
-    <message>
-        <source>One failure is enough to lose the alert %1.</source>
-        <translation>Une seule panne suffit pour perdre l&apos;alerte %1.</translation>
-    </message>
-    <message>
-        <source>Two failures are enough to lose the alert %1.</source>
-        <translation>Deux pannes suffisent pour perdre l&apos;alerte %1.</translation>
-    </message>
-    <message>
-        <source>If %1:</source>
-        <translation>Si %1 :</translation>
-    </message>
-    <message>
         <source>lost</source>
         <comment>an alert</comment>
         <translation>perdue</translation>
@@ -6152,46 +6080,6 @@
         <translation>un autre Alertmanager</translation>
     </message>
     <message>
-        <source>The servers start with these files.</source>
-        <translation>Les serveurs démarrent avec ces fichiers.</translation>
-    </message>
-    <message>
-        <source>The Alertmanagers form one cluster.</source>
-        <translation>Les Alertmanagers forment un seul cluster.</translation>
-    </message>
-    <message>
-        <source>A test alert gives one notification.</source>
-        <translation>Une alerte de test donne une notification.</translation>
-    </message>
-    <message>
-        <source>When a Prometheus stops, you get one notification.</source>
-        <translation>Quand un Prometheus s&apos;arrête, vous recevez une notification.</translation>
-    </message>
-    <message>
-        <source>When it starts again, you get one notification that the alert is resolved.</source>
-        <translation>Quand il redémarre, vous recevez une notification disant que l&apos;alerte est résolue.</translation>
-    </message>
-    <message>
-        <source>When an Alertmanager stops, a test alert still gives one notification.</source>
-        <translation>Quand un Alertmanager s&apos;arrête, une alerte de test donne toujours une notification.</translation>
-    </message>
-    <message>
-        <source>DOES NOT HOLD: %1</source>
-        <translation>NE TIENT PAS : %1</translation>
-    </message>
-    <message>
-        <source>Not tried: %1</source>
-        <translation>Non essayé : %1</translation>
-    </message>
-    <message>
-        <source>Holds: %1</source>
-        <translation>Tient : %1</translation>
-    </message>
-    <message>
-        <source>Holds after %1: %2</source>
-        <translation>Tient après %1 : %2</translation>
-    </message>
-    <message>
         <source>Without it, the Alertmanagers lose each other or do not start.</source>
         <translation>Sans cette ligne, les Alertmanagers se perdent de vue ou ne démarrent pas.</translation>
     </message>
@@ -6892,7 +6780,7 @@
     <message>
         <source>When %1: %2</source>
         <comment>prometheus-1 is killed</comment>
-        <translation>Cas « %1 » : %2</translation>
+        <translation>Si %1 : %2</translation>
     </message>
     <message>
         <source>%1, but this step does not ask for that.</source>
@@ -8915,26 +8803,6 @@
         <translation>C&apos;est un autre déploiement que %1, il est donc omis. Pour le choisir : %2</translation>
     </message>
     <message>
-        <source>The alert can take %1, and the trial waits at most %2.</source>
-        <translation>L&apos;alerte peut prendre %1, et l&apos;essai attend au plus %2.</translation>
-    </message>
-    <message>
-        <source>The trial would have to run %1 without --%2.</source>
-        <translation>L&apos;essai devrait lancer %1 sans --%2.</translation>
-    </message>
-    <message>
-        <source>The trial would have to change the files of %1.</source>
-        <translation>L&apos;essai devrait modifier les fichiers de %1.</translation>
-    </message>
-    <message>
-        <source>%1 sends alerts with TLS, and the trial has no certificates.</source>
-        <translation>%1 envoie les alertes en TLS, et l&apos;essai n&apos;a pas de certificats.</translation>
-    </message>
-    <message>
-        <source>%1 is scraped with TLS, and the trial has no certificates.</source>
-        <translation>%1 est collecté en TLS, et l&apos;essai n&apos;a pas de certificats.</translation>
-    </message>
-    <message>
         <source>In affinity.podAntiAffinity of the %1 pods, use requiredDuringSchedulingIgnoredDuringExecution with topologyKey: kubernetes.io/hostname.</source>
         <translation>Dans affinity.podAntiAffinity des pods %1, utilisez requiredDuringSchedulingIgnoredDuringExecution avec topologyKey: kubernetes.io/hostname.</translation>
     </message>
@@ -9220,14 +9088,6 @@
     <message>
         <source>Two failures are enough to lose all alerts.</source>
         <translation>Deux pannes suffisent pour perdre toutes les alertes.</translation>
-    </message>
-    <message>
-        <source>One failure is enough to lose %2 alerts, such as %1.</source>
-        <translation>Une seule panne suffit pour perdre %2 alertes, comme %1.</translation>
-    </message>
-    <message>
-        <source>Two failures are enough to lose %2 alerts, such as %1.</source>
-        <translation>Deux pannes suffisent pour perdre %2 alertes, comme %1.</translation>
     </message>
     <message>
         <source>Your alerts arrived in %1 of %2 failures.</source>
@@ -9724,13 +9584,6 @@
         <source>The demo has paused the lab.</source>
         <translation>La démo a mis le lab en pause.</translation>
     </message>
-    <message numerus="yes">
-        <source>%n weak spot|%n weak spots</source>
-        <translation>
-            <numerusform>%n point faible</numerusform>
-            <numerusform>%n points faibles</numerusform>
-        </translation>
-    </message>
     <message>
         <source>Another node had the name “%1” in this run. Choose another name.</source>
         <translation>Un autre nœud s&apos;appelait «&#xa0;%1&#xa0;» dans cette exécution. Choisissez un autre nom.</translation>
@@ -9796,10 +9649,6 @@
         <translation>L&apos;adresse du destinataire %1 reste à renseigner.</translation>
     </message>
     <message>
-        <source>Prometheus scrapes every exported server.</source>
-        <translation>Prometheus collecte chaque serveur exporté.</translation>
-    </message>
-    <message>
         <source>This is a secret or a file of credentials, so it is kept out of this file.</source>
         <translation>C&apos;est un secret ou un fichier d&apos;identifiants, il reste donc hors de ce fichier.</translation>
     </message>
@@ -9858,17 +9707,6 @@
         <translation>
             <numerusform>%n valeur est à renseigner&#xa0;: %1</numerusform>
             <numerusform>%n valeurs sont à renseigner&#xa0;: %1</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>In a simulated trial, %1 of %2 promises held.</source>
-        <translation>Dans un essai simulé, %1 promesses sur %2 ont été tenues.</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n promise was not tried.|%n promises were not tried.</source>
-        <translation>
-            <numerusform>%n promesse n&apos;a pas été essayée.</numerusform>
-            <numerusform>%n promesses n&apos;ont pas été essayées.</numerusform>
         </translation>
     </message>
     <message>
@@ -10084,26 +9922,6 @@
     <message>
         <source>%1 via %2</source>
         <translation>%1 via %2</translation>
-    </message>
-    <message>
-        <source>Apart from accepted findings, the promises hold for what was tried.</source>
-        <translation>Hormis les constats acceptés, les promesses tiennent pour ce qui a été essayé.</translation>
-    </message>
-    <message>
-        <source>The promises hold for what was tried.</source>
-        <translation>Les promesses tiennent pour ce qui a été essayé.</translation>
-    </message>
-    <message>
-        <source>The promises cannot be judged without %1.</source>
-        <translation>Les promesses ne peuvent pas être jugées sans %1.</translation>
-    </message>
-    <message>
-        <source>The promises cannot be judged from these files.</source>
-        <translation>Les promesses ne peuvent pas être jugées d&apos;après ces fichiers.</translation>
-    </message>
-    <message>
-        <source>The promises cannot be judged, because of %1.</source>
-        <translation>Les promesses ne peuvent pas être jugées, à cause de %1.</translation>
     </message>
     <message>
         <source>Only %1 of %2 runs were done.</source>
@@ -10546,10 +10364,6 @@
     <message>
         <source>List all Alertmanagers in --cluster.peer on each of them. Open the cluster port (9094 by default) between them for TCP and UDP.</source>
         <translation>Sur chaque Alertmanager, nommez tous les autres dans --cluster.peer. Ouvrez entre eux le port du cluster (9094 par défaut) en TCP et UDP.</translation>
-    </message>
-    <message>
-        <source>The simulation could try %2 of the promises, and %1 held.</source>
-        <translation>La simulation a pu essayer %2 des promesses. Promesses tenues : %1.</translation>
     </message>
     <message>
         <source>%1 says that %2 is resolved, but the alert only ran out: it was still firing when %3 last received it.</source>
@@ -11468,10 +11282,6 @@
         <translation>REPORT.md indique ce qui a changé.</translation>
     </message>
     <message>
-        <source>The heartbeat arrives, and repeats.</source>
-        <translation>Le signal de vie arrive, et se répète.</translation>
-    </message>
-    <message>
         <source>With samples that make it fire now, it does not fire in the export, which has %1.</source>
         <translation>Avec des échantillons qui la déclenchent aujourd&apos;hui, elle ne se déclenche pas dans l&apos;export, qui utilise %1.</translation>
     </message>
@@ -11498,14 +11308,6 @@
     <message>
         <source>The heartbeat reaches %1 every %2, and no longer every %3.</source>
         <translation>Le signal de vie atteint %1 toutes les %2, et non plus toutes les %3.</translation>
-    </message>
-    <message>
-        <source>The heartbeat can take %1 to repeat, and the trial waits at most %2.</source>
-        <translation>Le signal de vie peut mettre %1 à se répéter, et l&apos;essai attend au plus %2.</translation>
-    </message>
-    <message>
-        <source>The trial cannot divide the targets among shards.</source>
-        <translation>L&apos;essai ne peut pas répartir les cibles entre les shards.</translation>
     </message>
     <message>
         <source>This cluster does not say what your files were when it was opened. Open them again.</source>
@@ -12191,10 +11993,6 @@ en haute disponibilité</translation>
         <source>The receiver %1 has to connect without %2 after this export.</source>
         <translation>Après cet export, le destinataire %1 doit se connecter sans %2.</translation>
     </message>
-    <message>
-        <source>The simulated trial fails, too.</source>
-        <translation>L&apos;essai simulé échoue lui aussi.</translation>
-    </message>
     <message numerus="yes">
         <source>%n alert works only after you fill in a value.|%n alerts work only after you fill in a value.</source>
         <translation>
@@ -12541,10 +12339,6 @@ en haute disponibilité</translation>
     <message>
         <source>HA Lab finds no safe way to change %1.</source>
         <translation>HA Lab ne trouve aucun moyen sûr de modifier %1.</translation>
-    </message>
-    <message>
-        <source>some lost</source>
-        <translation>en partie perdus</translation>
     </message>
     <message>
         <source>Alerts such as %1 need an exporter that runs on only one machine.</source>
@@ -13897,6 +13691,227 @@ en haute disponibilité</translation>
         <source>The alert about this failure goes only to the receiver that fails. Route it to a second receiver, too, such as %1.</source>
         <translation>L’alerte sur cette panne ne va qu’au destinataire en panne. Routez-la aussi vers un second destinataire, par exemple %1.</translation>
     </message>
+    <message>
+        <source>Nothing</source>
+        <translation>Rien</translation>
+    </message>
+    <message>
+        <source>A Prometheus</source>
+        <translation>Un Prometheus</translation>
+    </message>
+    <message>
+        <source>A load balancer</source>
+        <translation>Un répartiteur de charge</translation>
+    </message>
+    <message>
+        <source>A zone</source>
+        <translation>Une zone</translation>
+    </message>
+    <message>
+        <source>Another link</source>
+        <translation>Un autre lien</translation>
+    </message>
+    <message>
+        <source>A receiver</source>
+        <translation>Un destinataire</translation>
+    </message>
+    <message>
+        <source>Two parts at once</source>
+        <translation>Deux éléments à la fois</translation>
+    </message>
+    <message>
+        <source>Everything</source>
+        <translation>Tout</translation>
+    </message>
+    <message>
+        <source>not judged</source>
+        <translation>non jugé</translation>
+    </message>
+    <message>
+        <source>the heartbeat stops</source>
+        <translation>le signal de vie s&apos;arrête</translation>
+    </message>
+    <message>
+        <source>two pages, as intended</source>
+        <translation>deux appels, comme prévu</translation>
+    </message>
+    <message>
+        <source>nobody notices</source>
+        <translation>personne ne le remarque</translation>
+    </message>
+    <message>
+        <source>a silenced page</source>
+        <translation>un appel malgré un silence</translation>
+    </message>
+    <message>
+        <source>a false “resolved”</source>
+        <translation>un faux « resolved »</translation>
+    </message>
+    <message>
+        <source>a late page</source>
+        <translation>un appel en retard</translation>
+    </message>
+    <message>
+        <source>some pages lost</source>
+        <translation>des appels perdus</translation>
+    </message>
+    <message>
+        <source>%1 (not certain)</source>
+        <translation>%1 (incertain)</translation>
+    </message>
+    <message>
+        <source>If %1, and that ends: %2</source>
+        <translation>Si %1, et que cela prend fin : %2</translation>
+    </message>
+    <message>
+        <source>If %1: %2</source>
+        <translation>Si %1 : %2</translation>
+    </message>
+    <message>
+        <source>Stops, pauses, restarts, slow receivers and the other links.</source>
+        <translation>Les arrêts, pauses, redémarrages, destinataires lents et les autres liens.</translation>
+    </message>
+    <message>
+        <source>An alert is lost even without a failure.</source>
+        <translation>Une alerte est perdue même sans panne.</translation>
+    </message>
+    <message>
+        <source>One failure is enough to lose an alert.</source>
+        <translation>Une seule panne suffit pour perdre une alerte.</translation>
+    </message>
+    <message>
+        <source>Two failures are enough to lose an alert.</source>
+        <translation>Deux pannes suffisent pour perdre une alerte.</translation>
+    </message>
+    <message>
+        <source>An alert is late even without a failure.</source>
+        <translation>Une alerte est en retard même sans panne.</translation>
+    </message>
+    <message>
+        <source>One failure is enough to delay an alert.</source>
+        <translation>Une seule panne suffit pour retarder une alerte.</translation>
+    </message>
+    <message>
+        <source>Two failures are enough to delay an alert.</source>
+        <translation>Deux pannes suffisent pour retarder une alerte.</translation>
+    </message>
+    <message>
+        <source>An alert pages twice even without a failure.</source>
+        <translation>Une alerte est notifiée deux fois même sans panne.</translation>
+    </message>
+    <message>
+        <source>One failure is enough to page twice.</source>
+        <translation>Une seule panne suffit pour notifier deux fois.</translation>
+    </message>
+    <message>
+        <source>Two failures are enough to page twice.</source>
+        <translation>Deux pannes suffisent pour notifier deux fois.</translation>
+    </message>
+    <message>
+        <source>A firing alert is reported as resolved even without a failure.</source>
+        <translation>Une alerte active est annoncée comme résolue même sans panne.</translation>
+    </message>
+    <message>
+        <source>One failure is enough to report a firing alert as resolved.</source>
+        <translation>Une seule panne suffit pour annoncer une alerte active comme résolue.</translation>
+    </message>
+    <message>
+        <source>Two failures are enough to report a firing alert as resolved.</source>
+        <translation>Deux pannes suffisent pour annoncer une alerte active comme résolue.</translation>
+    </message>
+    <message>
+        <source>A silenced alert pages even without a failure.</source>
+        <translation>Une alerte mise en silence est notifiée même sans panne.</translation>
+    </message>
+    <message>
+        <source>One failure is enough to make a silenced alert page.</source>
+        <translation>Une seule panne suffit pour notifier une alerte mise en silence.</translation>
+    </message>
+    <message>
+        <source>Two failures are enough to make a silenced alert page.</source>
+        <translation>Deux pannes suffisent pour notifier une alerte mise en silence.</translation>
+    </message>
+    <message>
+        <source>A failure can go unnoticed.</source>
+        <translation>Une panne peut passer inaperçue.</translation>
+    </message>
+    <message>
+        <source>Two failures can go unnoticed.</source>
+        <translation>Deux pannes peuvent passer inaperçues.</translation>
+    </message>
+    <message>
+        <source>Apart from accepted findings, no weak spot was found.</source>
+        <translation>Hormis les constats acceptés, aucun point faible n&apos;a été trouvé.</translation>
+    </message>
+    <message>
+        <source>The only weak spot found is that all servers share one machine.</source>
+        <translation>Le seul point faible trouvé est que tous les serveurs partagent une machine.</translation>
+    </message>
+    <message>
+        <source>No weak spot was found.</source>
+        <translation>Aucun point faible n&apos;a été trouvé.</translation>
+    </message>
+    <message>
+        <source>The cluster cannot be judged without %1.</source>
+        <translation>Le cluster ne peut pas être jugé sans %1.</translation>
+    </message>
+    <message>
+        <source>The cluster cannot be judged from these files.</source>
+        <translation>Le cluster ne peut pas être jugé à partir de ces fichiers.</translation>
+    </message>
+    <message>
+        <source>The cluster cannot be judged, because of %1.</source>
+        <translation>Le cluster ne peut pas être jugé, à cause de %1.</translation>
+    </message>
+    <message>
+        <source>The export corrects faults that your design still has.</source>
+        <translation>L&apos;export corrige des défauts que votre conception a encore.</translation>
+    </message>
+    <message>
+        <source>Stand-ins answered at these addresses, where nothing will answer for real: %1.</source>
+        <translation>Des remplaçants ont répondu à ces adresses, où rien ne répondra en réalité : %1.</translation>
+    </message>
+    <message>
+        <source>The design is judged with the intervals, rules and heartbeat of its export.</source>
+        <translation>La conception est jugée avec les intervalles, les règles et le signal de vie de son export.</translation>
+    </message>
+    <message>
+        <source>No failure was simulated.</source>
+        <translation>Aucune panne n&apos;a été simulée.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n typical failure was simulated. halab drill tries more.|%n typical failures were simulated. halab drill tries more.</source>
+        <translation>
+            <numerusform>%n panne typique a été simulée. halab drill en essaie davantage.</numerusform>
+            <numerusform>%n pannes typiques ont été simulées. halab drill en essaie davantage.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n failure was simulated, at one moment.|%n failures were simulated, each at one moment.</source>
+        <translation>
+            <numerusform>%n panne a été simulée, à un seul moment.</numerusform>
+            <numerusform>%n pannes ont été simulées, chacune à un seul moment.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n failure was simulated.|%n failures were simulated.</source>
+        <translation>
+            <numerusform>%n panne a été simulée.</numerusform>
+            <numerusform>%n pannes ont été simulées.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The cluster cannot be judged: %1</source>
+        <translation>Le cluster ne peut pas être jugé : %1</translation>
+    </message>
+    <message>
+        <source>This assumes that you send the heartbeat to a service outside your machines. Its URL is still missing.</source>
+        <translation>Cela suppose que vous envoyez le signal de vie à un service extérieur à vos machines. Son URL manque encore.</translation>
+    </message>
+    <message>
+        <source>No server is left that could report the failure, and no service outside expects a regular heartbeat.</source>
+        <translation>Il ne reste aucun serveur pour signaler la panne, et aucun service extérieur n&apos;attend un signal de vie régulier.</translation>
+    </message>
 </context>
 <context>
     <name>InspectorPages</name>
@@ -14796,18 +14811,6 @@ en haute disponibilité</translation>
     <message>
         <source>Tried in a simulation</source>
         <translation>Essayé en simulation</translation>
-    </message>
-    <message>
-        <source>If this fails</source>
-        <translation>Si ceci tombe</translation>
-    </message>
-    <message>
-        <source>Today</source>
-        <translation>Aujourd&apos;hui</translation>
-    </message>
-    <message>
-        <source>As a pair</source>
-        <translation>En paire</translation>
     </message>
     <message>
         <source>Commands</source>
@@ -17298,14 +17301,6 @@ Un clic masque cette série. Ctrl+clic affiche seulement celle-ci.</translation>
         <translation>Ctrl+O</translation>
     </message>
     <message>
-        <source>Your files</source>
-        <translation>Vos fichiers</translation>
-    </message>
-    <message>
-        <source>Your cluster</source>
-        <translation>Votre cluster</translation>
-    </message>
-    <message>
         <source>Open files…</source>
         <translation>Ouvrir des fichiers…</translation>
     </message>
@@ -17342,10 +17337,6 @@ Un clic masque cette série. Ctrl+clic affiche seulement celle-ci.</translation>
         <translation>Ouvrir d&apos;autres fichiers…</translation>
     </message>
     <message>
-        <source>✓ No problems found in this cluster.</source>
-        <translation>✓ Aucun problème trouvé dans ce cluster.</translation>
-    </message>
-    <message>
         <source>Not checked yet.</source>
         <translation>Pas encore vérifié.</translation>
     </message>
@@ -17356,10 +17347,6 @@ Un clic masque cette série. Ctrl+clic affiche seulement celle-ci.</translation>
     <message>
         <source>%1 has a different text there now. Correct it on its page Configuration.</source>
         <translation>%1 a désormais un autre texte à cet endroit. Corrigez-le sur sa page Configuration.</translation>
-    </message>
-    <message>
-        <source>No problems found, but not everything could be checked.</source>
-        <translation>Aucun problème trouvé, mais tout n&apos;a pas pu être vérifié.</translation>
     </message>
     <message>
         <source>Not checked:</source>
@@ -17374,24 +17361,8 @@ Un clic masque cette série. Ctrl+clic affiche seulement celle-ci.</translation>
         <translation>Sans %1, ce cluster ne se comporte pas comme le vôtre.</translation>
     </message>
     <message>
-        <source>It runs with short intervals. Findings, weak spots, the drill and the export do not use them.</source>
-        <translation>Il tourne avec des intervalles courts. Les constats, les points faibles, le test de pannes et l&apos;export ne les utilisent pas.</translation>
-    </message>
-    <message>
-        <source>It runs with the intervals of its files, so an alert can take minutes.</source>
-        <translation>Il tourne avec les intervalles de ses fichiers&#xa0;: une alerte peut prendre des minutes.</translation>
-    </message>
-    <message>
-        <source>✓ No problems found in these files. “Weak spots” also tries what a failure would do.</source>
-        <translation>✓ Aucun problème trouvé dans ces fichiers. «&#xa0;Points faibles&#xa0;» essaie aussi l&apos;effet d&apos;une panne.</translation>
-    </message>
-    <message>
         <source>How this copy differs (%1)</source>
         <translation>Ce qui diffère dans cette copie (%1)</translation>
-    </message>
-    <message>
-        <source>The export adds a heartbeat alert and its route.</source>
-        <translation>L&apos;export ajoute une alerte heartbeat et sa route.</translation>
     </message>
     <message>
         <source>Apply to my files…</source>
@@ -17400,6 +17371,26 @@ Un clic masque cette série. Ctrl+clic affiche seulement celle-ci.</translation>
     <message>
         <source>Make it a pair</source>
         <translation>En faire une paire</translation>
+    </message>
+    <message>
+        <source>Advice</source>
+        <translation>Conseils</translation>
+    </message>
+    <message>
+        <source>The picture runs with short intervals. The verdict and the export do not use them.</source>
+        <translation>Le schéma tourne avec des intervalles courts. Le verdict et l&apos;export ne les utilisent pas.</translation>
+    </message>
+    <message>
+        <source>The picture runs with the intervals of its files, so an alert can take minutes.</source>
+        <translation>Le schéma tourne avec les intervalles de ses fichiers, donc une alerte peut prendre des minutes.</translation>
+    </message>
+    <message>
+        <source>There is no further advice.</source>
+        <translation>Il n&apos;y a pas d&apos;autre conseil.</translation>
+    </message>
+    <message>
+        <source>There is no further advice, but not everything could be checked.</source>
+        <translation>Il n&apos;y a pas d&apos;autre conseil, mais tout n&apos;a pas pu être vérifié.</translation>
     </message>
 </context>
 <context>
@@ -18228,6 +18219,10 @@ arrêté pendant %2</translation>
         <source>Who gets what when nothing fails</source>
         <translation>Qui reçoit quoi sans panne</translation>
     </message>
+    <message>
+        <source>Try each failure at more moments</source>
+        <translation>Essayer chaque panne à d&apos;autres moments</translation>
+    </message>
 </context>
 <context>
     <name>halab::app::DrillTable</name>
@@ -18862,8 +18857,8 @@ Tirez ensuite du point d’un Prometheus vers un Alertmanager.</translation>
         <translation>Progression de l&apos;essai</translation>
     </message>
     <message>
-        <source>Trying %1 of %2: %3</source>
-        <translation>Essai %1 sur %2 : %3</translation>
+        <source>Simulating failures: %1 of %2 runs</source>
+        <translation>Simulation des pannes : %1 essais sur %2</translation>
     </message>
 </context>
 <context>
@@ -20956,8 +20951,8 @@ Firing : alertes actuellement firing dans Prometheus.</translation>
         <translation>Enregistrer en &amp;diapositives…</translation>
     </message>
     <message>
-        <source>Weak spots</source>
-        <translation>Points faibles</translation>
+        <source>Simulate failures after each edit</source>
+        <translation>Simuler les pannes après chaque modification</translation>
     </message>
 </context>
 <context>
@@ -21512,7 +21507,7 @@ Firing : alertes actuellement firing dans Prometheus.</translation>
     </message>
     <message>
         <source>No notification leaves this machine. Stand-ins replace Slack, mail and pagers.</source>
-        <translation>Aucune notification ne quitte cette machine. Des doublures remplacent Slack, le courrier et les pagers.</translation>
+        <translation>Aucune notification ne quitte cette machine. Des remplaçants remplacent Slack, le courrier et les pagers.</translation>
     </message>
     <message>
         <source>HA Lab lists mistakes that prevent high availability, with file and line.</source>
@@ -23105,10 +23100,6 @@ Firing : alertes actuellement firing dans Prometheus.</translation>
         <translation>Règles…</translation>
     </message>
     <message>
-        <source>Back to the findings</source>
-        <translation>Retour aux constats</translation>
-    </message>
-    <message>
         <source>Job or receiver</source>
         <translation>Job ou destinataire</translation>
     </message>
@@ -23151,6 +23142,10 @@ Firing : alertes actuellement firing dans Prometheus.</translation>
     <message>
         <source>Back to the form</source>
         <translation>Revenir au formulaire</translation>
+    </message>
+    <message>
+        <source>Back to the verdict</source>
+        <translation>Retour au verdict</translation>
     </message>
 </context>
 <context>
@@ -24383,40 +24378,12 @@ Cliquez pour couper, rétablir ou ralentir le lien</translation>
 <context>
     <name>halab::app::VerdictBar</name>
     <message>
-        <source>Weak spots</source>
-        <translation>Points faibles</translation>
+        <source>Verdict</source>
+        <translation>Verdict</translation>
     </message>
     <message>
-        <source>Mark each part whose failure loses or delays an alert</source>
-        <translation>Marque chaque élément dont la panne perd ou retarde une alerte</translation>
-    </message>
-    <message>
-        <source>Drill…</source>
-        <translation>Test de pannes…</translation>
-    </message>
-    <message>
-        <source>Try each failure, and find the one that loses an alert (Ctrl+D)</source>
-        <translation>Essayer chaque panne et trouver celle qui fait perdre une alerte (Ctrl+D)</translation>
-    </message>
-    <message>
-        <source>Findings</source>
-        <translation>Constats</translation>
-    </message>
-    <message>
-        <source>Show the findings beside the picture</source>
-        <translation>Afficher les constats à côté de l’image</translation>
-    </message>
-    <message>
-        <source>Not checked yet.</source>
-        <translation>Pas encore vérifié.</translation>
-    </message>
-    <message>
-        <source>Errors: %1. Warnings: %2.</source>
-        <translation>Erreurs&#xa0;: %1. Avertissements&#xa0;: %2.</translation>
-    </message>
-    <message>
-        <source>“Weak spots” tries each failure.</source>
-        <translation>« Points faibles » essaie chaque panne.</translation>
+        <source>Show the verdict beside the picture</source>
+        <translation>Afficher le verdict à côté du schéma</translation>
     </message>
 </context>
 <context>
@@ -24564,92 +24531,6 @@ Cliquez pour couper, rétablir ou ralentir le lien</translation>
     </message>
 </context>
 <context>
-    <name>halab::app::WeakSpotFinder</name>
-    <message>
-        <source>! failure loses all alerts</source>
-        <translation>! sa panne perd toutes les alertes</translation>
-    </message>
-    <message>
-        <source>! failure loses alerts</source>
-        <translation>! sa panne perd des alertes</translation>
-    </message>
-    <message>
-        <source>! failure delays alerts</source>
-        <translation>! sa panne retarde des alertes</translation>
-    </message>
-    <message>
-        <source>Without any failure</source>
-        <translation>Sans aucune panne</translation>
-    </message>
-    <message>
-        <source>Tried %1 of %2 failures, each at one moment.</source>
-        <translation>%1 pannes essayées sur %2, chacune à un seul instant.</translation>
-    </message>
-    <message>
-        <source>No failure was tried.</source>
-        <translation>Aucune panne n&apos;a été essayée.</translation>
-    </message>
-    <message>
-        <source>Trying the cluster without a failure.</source>
-        <translation>Essai du cluster sans panne.</translation>
-    </message>
-    <message>
-        <source>Looking for weak spots…</source>
-        <translation>Recherche des points faibles…</translation>
-    </message>
-    <message>
-        <source>No weak spot found</source>
-        <translation>Aucun point faible trouvé</translation>
-    </message>
-    <message>
-        <source>This cluster cannot be judged</source>
-        <translation>Ce cluster ne peut pas être jugé</translation>
-    </message>
-    <message>
-        <source>Watch it</source>
-        <translation>Regarder</translation>
-    </message>
-    <message>
-        <source>Fix it</source>
-        <translation>Corriger</translation>
-    </message>
-    <message>
-        <source>A running cluster cannot get this fix. Change your files.</source>
-        <translation>Un cluster en marche ne peut pas recevoir cette correction. Modifiez vos fichiers.</translation>
-    </message>
-    <message>
-        <source>Marked: %1.</source>
-        <translation>Marqués&#xa0;: %1.</translation>
-    </message>
-    <message>
-        <source>! failure sends wrong notifications</source>
-        <translation>! la panne envoie de fausses notifications</translation>
-    </message>
-    <message>
-        <source>Not tried: %1</source>
-        <translation>Non essayé : %1</translation>
-    </message>
-    <message>
-        <source>Only the drill tries whether somebody learns of a failure.</source>
-        <translation>Seul le test de pannes vérifie si quelqu&apos;un apprend une panne.</translation>
-    </message>
-</context>
-<context>
-    <name>halab::app::WeakSpotList</name>
-    <message>
-        <source>Fix: %1</source>
-        <translation>Correction&#xa0;: %1</translation>
-    </message>
-    <message>
-        <source>Watch it</source>
-        <translation>Regarder</translation>
-    </message>
-    <message>
-        <source>Fix it</source>
-        <translation>Corriger</translation>
-    </message>
-</context>
-<context>
     <name>halab::app::WebBuildNotice</name>
     <message>
         <source>Students cannot join with a browser, only with an installed HA Lab. %1</source>
@@ -24777,6 +24658,119 @@ Cliquez pour couper, rétablir ou ralentir le lien</translation>
     <message>
         <source>The cluster starts again. You lose the changes that you have not saved.</source>
         <translation>Le cluster redémarre. Vous perdez les modifications non enregistrées.</translation>
+    </message>
+</context>
+<context>
+    <name>halab::app::LiveVerdict</name>
+    <message>
+        <source>! failure loses all alerts</source>
+        <translation>! sa panne perd toutes les alertes</translation>
+    </message>
+    <message>
+        <source>! failure loses alerts</source>
+        <translation>! sa panne perd des alertes</translation>
+    </message>
+    <message>
+        <source>! failure delays alerts</source>
+        <translation>! sa panne retarde des alertes</translation>
+    </message>
+    <message>
+        <source>! failure goes unnoticed</source>
+        <translation>! la panne passe inaperçue</translation>
+    </message>
+    <message>
+        <source>! failure sends wrong notifications</source>
+        <translation>! la panne envoie de fausses notifications</translation>
+    </message>
+    <message>
+        <source>Simulate failures</source>
+        <translation>Simuler les pannes</translation>
+    </message>
+    <message>
+        <source>Judge the cluster now, and again after each edit</source>
+        <translation>Juger le cluster maintenant, puis après chaque modification</translation>
+    </message>
+    <message>
+        <source>Show all</source>
+        <translation>Tout afficher</translation>
+    </message>
+    <message>
+        <source>Show the table of all simulated failures</source>
+        <translation>Afficher le tableau de toutes les pannes simulées</translation>
+    </message>
+    <message>
+        <source>Try more</source>
+        <translation>Essayer plus</translation>
+    </message>
+    <message>
+        <source>Try each failure at each moment that matters, as halab drill does (Ctrl+D)</source>
+        <translation>Essayer chaque panne à chaque moment qui compte, comme halab drill (Ctrl+D)</translation>
+    </message>
+    <message>
+        <source>Simulating failures…</source>
+        <translation>Simulation des pannes…</translation>
+    </message>
+    <message>
+        <source>No failure was simulated yet.</source>
+        <translation>Aucune panne n&apos;a encore été simulée.</translation>
+    </message>
+    <message>
+        <source>Looking for the causes…</source>
+        <translation>Recherche des causes…</translation>
+    </message>
+    <message>
+        <source>%1 of %2 runs are done.</source>
+        <translation>%1 essais sur %2 sont terminés.</translation>
+    </message>
+    <message>
+        <source>Watch it</source>
+        <translation>Regarder</translation>
+    </message>
+    <message>
+        <source>Fix it</source>
+        <translation>Corriger</translation>
+    </message>
+    <message>
+        <source>A running cluster cannot get this fix. Change your files.</source>
+        <translation>Un cluster en marche ne peut pas recevoir cette correction. Modifiez vos fichiers.</translation>
+    </message>
+</context>
+<context>
+    <name>halab::app::VerdictRows</name>
+    <message>
+        <source>If this fails</source>
+        <translation>Si ceci tombe</translation>
+    </message>
+    <message>
+        <source>Today</source>
+        <translation>Aujourd&apos;hui</translation>
+    </message>
+    <message>
+        <source>As a pair</source>
+        <translation>En paire</translation>
+    </message>
+</context>
+<context>
+    <name>halab::app::VerdictView</name>
+    <message>
+        <source>Looking for the cause…</source>
+        <translation>Recherche de la cause…</translation>
+    </message>
+    <message>
+        <source>Fix: %1</source>
+        <translation>Correction&#xa0;: %1</translation>
+    </message>
+    <message>
+        <source>Fix it</source>
+        <translation>Corriger</translation>
+    </message>
+    <message>
+        <source>Watch it</source>
+        <translation>Regarder</translation>
+    </message>
+    <message>
+        <source>Show the line</source>
+        <translation>Afficher la ligne</translation>
     </message>
 </context>
 </TS>

@@ -8,6 +8,8 @@
 #include "gui/kit/theme/theme.h"
 #include "gui/learn/guide/guide_panel.h"
 #include "gui/shell/clusters/cluster_tools.h"
+#include "gui/shell/clusters/lab_drill.h"
+#include "gui/shell/clusters/live_verdict.h"
 #include "gui/shell/explainer.h"
 #include "gui/shell/opening/file_opener.h"
 #include "gui/shell/clusters/lab_export.h"
@@ -47,6 +49,7 @@ public:
         if (const auto details = QStringLiteral("details"); !QSettings().contains(details))
             QSettings().setValue(details, true); // lesson_layout_test.cpp is about the view without them
         m_window = std::make_unique<app::MainWindow>(labsFolder);
+        m_window->drill().liveVerdict().setAutomatic(false); // for tests that ask for it, because it takes all cores
         // tests/manual/pictures.sh takes the README's pictures on loopback.
         m_window->labOpener().setOptions({.runtime = qEnvironmentVariable("HALAB_RUNTIME", "simulated").toStdString()});
         if (QSettings().value(QStringLiteral("details")).toBool())

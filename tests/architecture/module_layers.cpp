@@ -32,7 +32,7 @@ const std::vector<ModuleLayers>& layeredModules()
         {"app/gui/workspace/", "gui/workspace/", {{"panes"}, {"runs", "recordings"}}},
         {"app/gui/teach/", "gui/teach/", {{"present"}, {"classroom"}}},
         {"app/gui/operate/", "gui/operate/",
-            {{"cluster", "drill", "export", "watching", "sharing"}, {"pair"}, {"editor"}}},
+            {{"verdict"}, {"cluster", "drill", "export", "watching", "sharing"}, {"pair"}, {"editor"}}},
         {"engine/cluster/", "cluster/", {{"nodes"}, {"design", "picture"}}},
         {"engine/lab/", "lab/",
             {{"silence_file", "silence_request", "action_wording", "design_state"}, {"evidence", "saved_run"},

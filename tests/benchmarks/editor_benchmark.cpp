@@ -1,5 +1,5 @@
-// Measures the cluster editor with the builder's default pair: the time until an edit is in the picture, and until the
-// first and the last weak spot are found. Also reports the longest stall of the window's thread during that search.
+// Measures the cluster editor with the builder's default pair: the time until an edit is in the picture, until the
+// verdict has its first red row, and until it is complete. Also reports the longest stall of the window's thread.
 //
 //     QT_QPA_PLATFORM=offscreen benchmark_editor [TARGETS]
 //
@@ -7,13 +7,11 @@
 
 #include "gui/kit/theme/theme.h"
 #include "gui/operate/cluster/cluster_start.h"
-#include "gui/operate/editor/weak_spot_list.h"
 #include "gui/session/lab_controller.h"
 #include "gui/shell/clusters/cluster_editing.h"
 #include "gui/shell/clusters/cluster_tools.h"
-#include "gui/shell/clusters/design_bars.h"
 #include "gui/shell/clusters/lab_drill.h"
-#include "gui/shell/clusters/weak_spot_finder.h"
+#include "gui/shell/clusters/live_verdict.h"
 #include "gui/shell/lab_page.h"
 #include "gui/shell/main_window.h"
 #include "gui/shell/opening/lab_opener.h"
@@ -25,7 +23,6 @@
 #include <QEventLoop>
 #include <QStandardPaths>
 #include <QTimer>
-#include <QToolButton>
 
 #include <algorithm>
 #include <cstdio>
@@ -91,11 +88,12 @@ int main(int argc, char** argv)
         std::printf("peak memory: %ld MB\n", usage.ru_maxrss / 1024);
         return 0;
     }
-    const auto& weakSpots = window.drill().weakSpots();
-    page.cluster()->verdictBar()->weakSpotsButton()->setChecked(true);
-    measureUntil("all failures of the pair", [&] { return weakSpots.isFinished(); });
+    const auto& live = window.drill().liveVerdict();
+    measureUntil("all failures of the pair", [&] { return live.isFinished(); });
     edit("unlink");
-    measureUntil("first weak spot of the pair without that link", [&] { return !weakSpots.list().items().isEmpty(); });
-    measureUntil("the others, with their causes", [&] { return weakSpots.isFinished(); });
+    measureUntil("first red row of the pair without that link", [&] {
+        return std::ranges::count(live.verdict().rows, drill::VerdictTone::Error, &drill::VerdictRow::tone) > 0;
+    });
+    measureUntil("the others, with their causes", [&] { return live.isFinished(); });
     return 0;
 }

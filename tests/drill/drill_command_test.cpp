@@ -103,9 +103,9 @@ private Q_SLOTS:
         QTest::addColumn<int>("code");
         QTest::addColumn<QString>("headline");
         QTest::newRow("@pair") << false << 1 << "This is only shard 1 of 1000.";
-        QTest::newRow("@pair --fail-on=lost") << false << 0 << "Nobody learns";
+        QTest::newRow("@pair --fail-on=lost") << false << 0 << "A failure can go unnoticed.";
         QTest::newRow("@mute --fail-on=lost") << false << 1 << "without a failure";
-        QTest::newRow("@pair --fail-on=finding") << true << 0 << "Apart from accepted findings, the promises hold";
+        QTest::newRow("@pair --fail-on=finding") << true << 0 << "Apart from accepted findings, no weak spot";
         QTest::newRow("@pair --fail-on=incomplete --budget=1ns") << true << 2 << "";
         QTest::newRow("@unknown") << true << 2 << "cannot be judged, because of";
         QTest::newRow("@unknown --fail-on=lost") << true << 0 << "cannot be judged";

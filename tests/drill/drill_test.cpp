@@ -128,7 +128,7 @@ private Q_SLOTS:
                 .kinds = {FailureKind::Kill, FailureKind::MachineOff},
                 .targetNames = {"prom-1", "prom-2", "a"},
                 .isBrief = true});
-        QCOMPARE(report.headline, "One failure is enough to lose the alert DiskFull.");
+        QCOMPARE(report.headline, "One failure is enough to lose an alert.");
         QCOMPARE(report.findings.size(), 1U);
         const auto& finding = report.findings.front();
         QCOMPARE(finding.rows, (std::vector<std::size_t>{1, 3}));

@@ -255,9 +255,9 @@ private Q_SLOTS:
                     "https://" + m_machineAddresses[1] + ":9090/api/v1/query"})
                 .out;
         };
-        const auto runStep = [&](halab::exports::ExportPromise promise) {
+        const auto runStep = [&](halab::exports::RunbookStep::Purpose purpose) {
             const auto step =
-                std::ranges::find(exported.runbook.verification, promise, &halab::exports::RunbookStep::promise);
+                std::ranges::find(exported.runbook.verification, purpose, &halab::exports::RunbookStep::purpose);
             return run("unshare",
                 onMachine("machine-2", "prometheus") << "sh"
                                                      << "-c" << step->command.c_str())
@@ -268,12 +268,13 @@ private Q_SLOTS:
         }),
             (servers[2]->log() + servers[3]->log()).constData());
         QVERIFY(query("keeper:wrong", "up").contains("Unauthorized"));
-        QVERIFY(eventually([&] { return runStep(halab::exports::ExportPromise::ClusterForms).contains("ready"); }));
+        QVERIFY(
+            eventually([&] { return runStep(halab::exports::RunbookStep::Purpose::ClusterForms).contains("ready"); }));
 
         servers[0]->kill();
         servers[1]->kill();
         QVERIFY2(eventually([&] { return !receivedNotifications(port).isEmpty(); }), servers[3]->why());
-        runStep(halab::exports::ExportPromise::TestAlert); // A duplicate would arrive before this alert.
+        runStep(halab::exports::RunbookStep::Purpose::TestAlert); // A duplicate would arrive before this alert.
         QVERIFY(eventually([&] { return receivedNotifications(port).contains("firing "); }));
         QCOMPARE(receivedNotifications(port), (QStringList{"firing prometheus-1:9090", "firing "}));
     }

@@ -124,7 +124,8 @@ private Q_SLOTS:
             runExport({"lose-one-prometheus", "--target=kubernetes", "--no-trial", "--to=" + tempPath("own")}).code, 0);
         const auto result = runExport({tempPath("own"), "--to=" + tempPath("from-own")});
         QVERIFY2(result.code == 0 && QFile::exists(tempPath("from-own/compose.yaml")), result.err.constData());
-        QVERIFY2(result.out.contains("8 of 8 promises held"), result.out.constData());
+        QVERIFY2(
+            result.out.simplified().contains("A Prometheus one page An Alertmanager one page"), result.out.constData());
         const auto withoutServers = runExport({tempPath("from-own/webhook"), "--to=" + tempPath("from-nothing")});
         QVERIFY2(withoutServers.code == 1 && withoutServers.err.contains("no file here describes a Prometheus"),
             withoutServers.err.constData());

@@ -141,21 +141,6 @@ private Q_SLOTS:
         QVERIFY2(isRouted(heartbeat) && isRouted(name) == (name == heartbeat), qPrintable(routes));
     }
 
-    void untriedPromisesDoNotCountAsFailed()
-    {
-        using Verdict = exports::PromiseOutcome::Verdict;
-        const auto summarize = [](const std::vector<Verdict>& verdicts) {
-            exports::ExportResult exported;
-            for (const Verdict verdict : verdicts)
-                exported.outcomes.push_back({.verdict = verdict});
-            return exports::summarizeExport(exported).front().text;
-        };
-        QCOMPARE(summarize({Verdict::Held, Verdict::Failed}), "In a simulated trial, 1 of 2 promises held.");
-        QCOMPARE(summarize({Verdict::Held, Verdict::Held, Verdict::NotTried}),
-            "The simulation could try 2 of the promises, and 2 held.");
-        QCOMPARE(summarize({Verdict::NotTried}), "1 promise was not tried.");
-    }
-
     void onlyTheChartKeepsItsOwnAlerts()
     {
         QVERIFY(!exportFiles(chartWithMonitorsFiles(), "helm")->alertVerdicts.hasLosses());

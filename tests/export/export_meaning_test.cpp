@@ -245,23 +245,18 @@ private Q_SLOTS:
     void trialDoesNotVouchForTls()
     {
         for (const char* target : {"debian", "helm"}) {
-            const auto outcomes =
-                export_trial::runExportTrial(exportFiles(productionPairFiles(), target).value()).outcomes;
-            QVERIFY(outcomes.size() >= 7);
-            for (const auto& outcome : outcomes)
-                QVERIFY2(outcome.verdict == exports::PromiseOutcome::Verdict::NotTried && !outcome.detail.empty(),
-                    exports::describeOutcome(outcome).c_str());
+            const auto verdict =
+                export_trial::runExportTrial(exportFiles(productionPairFiles(), target).value()).verdict;
+            QVERIFY2(verdict->tone == drill::VerdictTone::Unknown, verdict->sentence.c_str());
+            QCOMPARE(std::ranges::count(verdict->rows, drill::VerdictTone::Good, &drill::VerdictRow::tone), 0);
         }
     }
 
     void trialWaitsForSlowRule()
     {
-        auto exported = exportLab("lose-one-prometheus", "helm").value();
-        exported.trialPlan.unreachableReceivers.clear();
-        exported.trialPlan.promises = {exports::ExportPromise::PrometheusStops};
-        const auto outcome = export_trial::runExportTrial(exported).outcomes.at(0);
-        QVERIFY2(outcome.verdict == exports::PromiseOutcome::Verdict::Held && outcome.elapsed > std::chrono::minutes{5},
-            outcome.detail.c_str());
+        const auto verdict = export_trial::runExportTrial(exportLab("lose-one-prometheus", "helm").value()).verdict;
+        const drill::VerdictRow* row = verdict->row(drill::FailedPart::Prometheus);
+        QVERIFY2(row != nullptr && row->noticedAfter > std::chrono::minutes{5}, verdict->sentence.c_str());
     }
 };
 

@@ -12,7 +12,6 @@
 
 using namespace halab;
 using namespace halab::test;
-using exports::ExportPromise;
 
 class ExportRunbookTest : public QObject {
     Q_OBJECT
@@ -136,10 +135,8 @@ private Q_SLOTS:
         QFETCH(const std::string, heartbeat);
         QFETCH(const QString, untried);
         auto exported = exportLab("lose-one-prometheus", target.c_str(), withUrls(notifications, heartbeat)).value();
-        exported.trialPlan.promises = {ExportPromise::TestAlert, ExportPromise::HeartbeatArrives};
-        exported.outcomes = export_trial::runExportTrial(exported).outcomes;
-        for (const exports::PromiseOutcome& outcome : exported.outcomes)
-            QVERIFY2(outcome.verdict == exports::PromiseOutcome::Verdict::Held, outcome.detail.c_str());
+        exported.verdict = {.rows = {{.part = drill::FailedPart::Prometheus}}};
+        QVERIFY(exported.trialPlan.brokenReceivers.empty());
         auto reasons = exported.trialPlan.unreachableReceivers;
         const QString actual = (reasons["web.hook"] + "|" + reasons["heartbeat"]).c_str();
         QVERIFY2(actual.contains(QRegularExpression(untried)), qPrintable(actual));
@@ -149,30 +146,32 @@ private Q_SLOTS:
         QCOMPARE(summary.count("the real addresses were not tried"), actual == "|" ? 0 : 1);
     }
 
-    static void trialFailsAtAddressesThatTheExportBreaks()
+    static void trialDoesNotVouchForAddressesThatTheExportBreaks()
     {
         auto files = composePairFiles(
             {.prometheusConfig = "scrape_configs: [{job_name: a, static_configs: [{targets: ['bridge:81']}]}]\n",
                 .alertmanagerConfig = "route: {receiver: crew}\nreceivers: [{name: crew, webhook_configs: [{url: "
                                       "'http://bridge:82/'}]}]\n"});
         replaceAll(files["compose.yaml"], "services:\n", "services:\n  bridge: {image: example/bridge}\n");
-        auto exported = exportFiles(files, "compose").value();
-        exported.trialPlan.promises = {ExportPromise::AllServersScraped, ExportPromise::TestAlert};
-        const auto outcomes = export_trial::runExportTrial(exported).outcomes;
-        QCOMPARE(
-            std::ranges::count(outcomes, exports::PromiseOutcome::Verdict::Failed, &exports::PromiseOutcome::verdict),
-            2);
-        QCOMPARE(joined(outcomes, " ", &exports::PromiseOutcome::detail),
-            "These targets are down: bridge:81. The receiver crew sends to bridge:82, where nothing answers.");
+        const auto verdict = export_trial::runExportTrial(exportFiles(files, "compose").value()).verdict;
+        const QString caveats = joined(verdict->caveats, " ").c_str();
+        QVERIFY2(verdict->tone == drill::VerdictTone::Unknown, verdict->sentence.c_str());
+        QVERIFY2(caveats.contains("The receiver crew sends to bridge:82, where nothing answers.") &&
+                caveats.contains("for real: bridge:81"),
+            qPrintable(caveats));
     }
 
-    static void noPromiseHoldsBesideLostAlert()
+    static void noGoodVerdictStandsBesideLostAlert()
     {
         exports::ExportResult exported;
+        exported.verdict = {.tone = drill::VerdictTone::Good};
+        QVERIFY(exports::verdictToShow(exported));
         exported.alertVerdicts.alerts = {{.alert = "Ebb", .fate = exports::AlertFate::MaybeLost}};
-        exported.outcomes = {{.verdict = exports::PromiseOutcome::Verdict::Held}};
+        QVERIFY(!exports::verdictToShow(exported));
         QCOMPARE(joined(exports::summarizeExport(exported), " ", &exports::ExportSummaryLine::text),
             "1 of 1 alerts may be lost.");
+        exported.verdict->tone = drill::VerdictTone::Error;
+        QVERIFY(exports::verdictToShow(exported));
     }
 
     void findsUnreachableReceiver_data()

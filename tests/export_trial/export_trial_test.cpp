@@ -12,9 +12,6 @@ using namespace std::chrono_literals;
 
 namespace trial_cases {
 
-using exports::ExportPromise;
-using Verdict = exports::PromiseOutcome::Verdict;
-
 FileTextsByPath samplePairFiles()
 {
     std::string compose = "services:\n  ledger: {image: example/ledger}\n";
@@ -47,14 +44,6 @@ exports::ExportResult exportSamplePair(
     return std::move(*exported);
 }
 
-exports::ExportResult runTrialFor(exports::ExportResult exported, ExportPromise promise)
-{
-    exported.trialPlan.promises = {promise};
-    if (promise == ExportPromise::PrometheusReturns)
-        exported.trialPlan.promises.insert(ExportPromise::PrometheusStops);
-    return export_trial::runExportTrial(std::move(exported));
-}
-
 void replaceInExport(exports::ExportResult& exported, const std::string& before, const std::string& after)
 {
     for (auto& file : exported.files)
@@ -72,90 +61,71 @@ std::string joinExportedFiles(const exports::ExportResult& exported)
 class ExportTrialTest : public QObject {
     Q_OBJECT
 
-    using Promise = exports::ExportPromise;
-    using Verdict = exports::PromiseOutcome::Verdict;
+    using Part = drill::FailedPart;
+    using Tone = drill::VerdictTone;
+
+    static std::string reportOf(const exports::ExportResult& exported) { return textsOf(exported).at("REPORT.md"); }
 
 private Q_SLOTS:
-    void allPromisesHold_data()
+    void soundExportSurvivesEachServer_data()
     {
         QTest::addColumn<QString>("target");
         for (const auto& target : exports::exportTargets())
             QTest::newRow(target.name.data()) << target.name.data();
     }
-    void allPromisesHold()
+    void soundExportSurvivesEachServer()
     {
         QFETCH(const QString, target);
         const auto untried = trial_cases::exportSamplePair(qPrintable(target));
-        QVERIFY(textsOf(untried).at("REPORT.md").find("Nobody has seen these files work") != std::string::npos);
+        QVERIFY(reportOf(untried).find("Nobody has seen these files work") != std::string::npos);
         const auto exported = export_trial::runExportTrial(untried);
-        const auto report = textsOf(exported).at("REPORT.md");
-        QVERIFY2(exported.outcomes.size() >= 7, report.c_str());
-        for (const exports::PromiseOutcome& outcome : exported.outcomes) {
-            QVERIFY2(outcome.verdict == Verdict::Held, report.c_str());
-            QVERIFY(report.find(exports::describeOutcome(outcome)) != std::string::npos);
-            if (outcome.promise == Promise::TestAlert) // group_wait
-                QVERIFY2(outcome.elapsed >= 30s && outcome.elapsed <= 35s, report.c_str());
-            if (outcome.promise == Promise::PrometheusStops) // the rule's `for`, and group_wait
-                QVERIFY2(outcome.elapsed >= 150s && outcome.elapsed <= 7min, report.c_str());
+        const auto report = reportOf(exported);
+        const drill::ClusterVerdict& verdict = *exported.verdict;
+        QVERIFY2(verdict.tone == Tone::Good || verdict.tone == Tone::Warning, report.c_str());
+        for (const Part part : {Part::Prometheus, Part::Alertmanager, Part::Everything}) {
+            QVERIFY2(verdict.row(part) != nullptr && verdict.row(part)->tone == Tone::Good, report.c_str());
+            QVERIFY(report.find(describeRow(*verdict.row(part))) != std::string::npos);
         }
-        QVERIFY(report.find("Nobody has seen") == std::string::npos);
+        const Duration noticedAfter = verdict.row(Part::Prometheus)->noticedAfter; // the rule's `for`, and group_wait
+        QVERIFY2(noticedAfter >= 150s && noticedAfter <= 7min, report.c_str());
+        QVERIFY(
+            report.find(verdict.sentence) != std::string::npos && report.find("Nobody has seen") == std::string::npos);
     }
 
     /// Each row breaks the exported files after they were generated. The trial must detect the damage, because it runs
     /// the files and not the export plan.
     void detectsBrokenExport_data()
     {
-        QTest::addColumn<QString>("target");
-        QTest::addColumn<QString>("before");
-        QTest::addColumn<QString>("after");
-        QTest::addColumn<int>("promise");
-        QTest::addColumn<QString>("expectedText");
+        for (const char* column : {"target", "before", "after", "expectedText"})
+            QTest::addColumn<QString>(column);
         const auto row = [](const char* name, const char* target, const char* before, const char* after,
-                             Promise promise, const char* says) {
-            QTest::newRow(name) << target << before << after << int(promise) << says;
-        };
-        row("no peers", "compose", ":9094", ":6783", Promise::ClusterForms, "does not see all the others");
-        row("twice", "compose", ":9094", ":6783", Promise::TestAlert, "crew gets the alert TryIt 2 times");
-        row("at home", "debian", "[\"192.0.2.11:9090", "[\"localhost:9090", Promise::AllServersScraped,
-            "down: localhost:9090");
-        row("no route", "debian", "receiver: crew", "receiver: nobody", Promise::PrometheusStops,
-            "PrometheusDown fires, but its route leads to the receiver nobody, which notifies nobody");
-        row("the reloader counts", "helm", ", endpoint=\"http-web\"", "", Promise::PrometheusStops,
-            "but no rule fires for that");
-        row("no end", "compose", "{url_file:", "{send_resolved: false, url_file:", Promise::PrometheusReturns,
-            "send_resolved of the receiver crew");
-        row("no heartbeat", "docker", "receiver: heartbeat", "receiver: nobody", Promise::HeartbeatArrives,
-            "notifies nobody");
+                             const char* says) { QTest::newRow(name) << target << before << after << says; };
+        row("no peers", "compose", ":9094", ":6783", "A Prometheus: two pages");
+        row("at home", "debian", "[\"192.0.2.11:9090", "[\"localhost:9090", "No running Prometheus scrapes");
+        row("no route", "debian", "receiver: crew", "receiver: nobody", "the receiver nobody, which notifies nobody");
+        row("the reloader counts", "helm", ", endpoint=\"http-web\"", "", "but no rule fires for that");
+        row("no heartbeat", "docker", "receiver: heartbeat", "receiver: nobody", "Everything: nobody notices");
+        row("an unknown key", "compose", "group_by:", "groups_by:", "groups_by");
     }
     void detectsBrokenExport()
     {
         QFETCH(const QString, target);
         QFETCH(const QString, before);
         QFETCH(const QString, after);
-        QFETCH(const int, promise);
         QFETCH(const QString, expectedText);
         auto exported = trial_cases::exportSamplePair(qPrintable(target));
         trial_cases::replaceInExport(exported, before.toStdString(), after.toStdString());
-        exported = trial_cases::runTrialFor(std::move(exported), Promise(promise));
-        const auto report = QString::fromStdString(textsOf(exported).at("REPORT.md"));
-        QVERIFY2(exported.outcomes.back().verdict == Verdict::Failed, qPrintable(report));
-        QVERIFY2(
-            report.contains("DOES NOT HOLD") && report.contains(expectedText), exported.outcomes.back().detail.c_str());
+        exported = export_trial::runExportTrial(std::move(exported));
+        const auto trial = QString::fromStdString(reportOf(exported)).section("## The trial", 1);
+        QVERIFY2(exported.verdict->tone != Tone::Good && trial.contains(expectedText), qPrintable(trial));
     }
 
-    void reportsUntriedPromises()
+    void cancelledTrialIsNotGreen()
     {
-        auto invalid = trial_cases::exportSamplePair("compose");
-        trial_cases::replaceInExport(invalid, "group_by:", "groups_by:");
-        const auto outcome = export_trial::runExportTrial(invalid).outcomes.at(0);
-        QVERIFY2(outcome.verdict == Verdict::NotTried && outcome.detail.find("groups_by") != std::string::npos,
-            outcome.detail.c_str());
         const auto cancelled = export_trial::runExportTrial(
-            trial_cases::exportSamplePair("compose"), [](Promise current, std::size_t /*done*/, std::size_t /*total*/) {
-                return current < Promise::AllServersScraped;
-            });
-        QVERIFY(cancelled.outcomes.at(1).verdict == Verdict::Held &&
-            cancelled.outcomes.back().verdict == Verdict::NotTried);
+            trial_cases::exportSamplePair("debian"), [](std::size_t done, std::size_t /*total*/) { return done < 2; });
+        QVERIFY2(cancelled.verdict->tone == Tone::Unknown && cancelled.verdict->sentence.ends_with("runs were done."),
+            cancelled.verdict->sentence.c_str());
     }
 
     void loopbackAddressesWorkOnlyWithoutContainers()
@@ -163,54 +133,30 @@ private Q_SLOTS:
         for (const char* target : {"debian", "compose-two-machines"}) {
             exports::ExportOptions answers;
             answers.machineAddresses = {"127.0.0.2", "127.0.0.3"};
-            auto exported = exports::exportDeployment(deploy::readDeployment(trial_cases::samplePairFiles()).deployment,
-                *exports::findExportTarget(target), answers)
-                                .value();
-            exported.trialPlan.unreachableReceivers.clear();
-            exported.trialPlan.promises = {Promise::ClusterForms, Promise::AllServersScraped, Promise::TestAlert};
+            const auto exported = export_trial::runExportTrial(
+                exports::exportDeployment(deploy::readDeployment(trial_cases::samplePairFiles()).deployment,
+                    *exports::findExportTarget(target), answers)
+                    .value());
             // In a container, a loopback address refers to the container itself.
-            const bool holds = target == std::string_view("debian");
-            const auto outcomes = export_trial::runExportTrial(exported).outcomes;
-            QVERIFY2(std::ranges::all_of(
-                         outcomes, [&](const auto& outcome) { return (outcome.verdict == Verdict::Held) == holds; }),
-                joined(outcomes, "\n", [](const auto& outcome) { return exports::describeOutcome(outcome); }).c_str());
+            QVERIFY2((exported.verdict->tone == Tone::Good) == (target == std::string_view("debian")),
+                reportOf(exported).c_str());
         }
     }
 
-    void triesOnePromisePerStep()
+    void namesTargetToFillIn()
     {
-        auto exported = trial_cases::exportSamplePair("compose");
-        exported.trialPlan.promises = {Promise::ServersStart, Promise::ClusterForms, Promise::AllServersScraped};
-        Promise next = Promise::ServersStart;
-        const auto step =
-            export_trial::beginExportTrial(exported, [&](Promise current, std::size_t /*done*/, std::size_t /*total*/) {
-                next = current;
-                return true;
-            });
-        QVERIFY(!step() && next == Promise::ClusterForms);
-        QVERIFY(!step() && next == Promise::AllServersScraped);
-        QVERIFY(!step());
-        QCOMPARE(step().value().outcomes.size(), std::size_t{3});
-    }
-
-    void targetToFillInGetsNoStandIn()
-    {
-        const auto exported = trial_cases::runTrialFor(
-            trial_cases::exportSamplePair("compose", "[eye-east:9090]", "[eye-east:9090, localhost:8080]"),
-            Promise::AllServersScraped);
-        QVERIFY(exported.trialPlan.unfilledAddresses.contains("localhost:8080"));
-        QVERIFY2(exported.outcomes.at(0).verdict == Verdict::Failed, exported.outcomes.at(0).detail.c_str());
+        const auto input = export_trial::makeTrialInput(
+            trial_cases::exportSamplePair("compose", "[eye-east:9090]", "[eye-east:9090, localhost:8080]"));
+        QVERIFY(joined(input->cluster.caveats).find("for real: localhost:8080") != std::string::npos);
     }
 
     void addsNoTargetsToRelabeledJob()
     {
-        const auto exported = trial_cases::runTrialFor(
-            trial_cases::exportSamplePair("debian", "- job_name: eyes\n",
-                "- job_name: eyes\n  relabel_configs: [{target_label: instance, replacement: other}]\n"),
-            Promise::PrometheusStops);
+        const auto exported = export_trial::runExportTrial(trial_cases::exportSamplePair("debian", "- job_name: eyes\n",
+            "- job_name: eyes\n  relabel_configs: [{target_label: instance, replacement: other}]\n"));
         const auto allText = trial_cases::joinExportedFiles(exported);
         QVERIFY2(allText.find("targets: [\"192.0.2.11:9090\"]\n") != std::string::npos, allText.c_str());
-        QVERIFY2(exported.outcomes.at(0).verdict == Verdict::Held, allText.c_str());
+        QVERIFY2(exported.verdict->row(Part::Prometheus)->tone == Tone::Good, allText.c_str());
     }
 
     void preservesMeaningOfUserConfig_data()

@@ -68,8 +68,13 @@ receivers:
         std::string out = joined(exported.newErrors);
         for (const exports::AlertVerdict& verdict : exported.alertVerdicts.alerts)
             out += verdict.fate == exports::AlertFate::Kept ? "kept " : verdict.reason;
-        for (const exports::PromiseOutcome& outcome : exported.outcomes)
-            out += outcome.verdict == exports::PromiseOutcome::Verdict::Held ? "+" : exports::describeOutcome(outcome);
+        for (const drill::VerdictProblem& problem : exported.verdict->problems)
+            out += problem.tone == drill::VerdictTone::Error ? describeProblem(problem) : "";
+        using enum drill::FailedPart;
+        for (const drill::FailedPart part : {Prometheus, Alertmanager, Everything}) {
+            const drill::VerdictRow* row = exported.verdict->row(part);
+            out += row != nullptr && row->tone == drill::VerdictTone::Good ? "+" : exported.verdict->sentence;
+        }
         return out;
     }
 
@@ -89,7 +94,7 @@ private Q_SLOTS:
             cases.push_back(drawNames(firstSeed + i));
         for (const Names& names : cases) {
             const std::string verdicts = verdictsFor(names);
-            QVERIFY2(verdicts == "kept ++++++++", (verdicts + "\n" + joined(names, ", ", [](const auto& name) {
+            QVERIFY2(verdicts == "kept +++", (verdicts + "\n" + joined(names, ", ", [](const auto& name) {
                 return name.first + "=" + name.second;
             })).c_str());
         }

@@ -68,7 +68,7 @@ private Q_SLOTS:
         const Ran ran = runHalab("pair @ --apply --machine=10.0.0.11 --machine=10.0.0.12");
         QVERIFY2(ran.code == 0 && ran.out.isEmpty(), ran.err.constData());
         QVERIFY2(ran.err.simplified().contains(
-                     "Prometheus no page one page Alertmanager no page one page A machine no page one page"),
+                     "A Prometheus no page one page An Alertmanager no page one page A machine no page one page"),
             ran.err.constData());
         QVERIFY2(ran.err.contains("sh pair.sh sync"), ran.err.constData());
         QVERIFY(readText("conf/prometheus.yml") != before);
@@ -100,7 +100,7 @@ private Q_SLOTS:
     {
         writeTexts(readPairInput("compose", {{"absent(tide)", "cranes_idle > 2"}}), m_folder->path());
         const Ran ran = runHalab("pair @ --machine=10.0.0.11 --machine=10.0.0.12");
-        QVERIFY2(ran.code == 0 && ran.err.contains("some lost") && ran.err.contains("Flood need an exporter"),
+        QVERIFY2(ran.code == 0 && ran.err.contains("some pages lost") && ran.err.contains("Flood need an exporter"),
             ran.err.constData());
     }
 

@@ -95,7 +95,7 @@ private Q_SLOTS:
         openApp("");
         QVERIFY(m_page->waitForWidget("The course"));
         m_page->drop({qEnvironmentVariable("HALAB_SOURCE_DIR") + "/conf/high_availability"}, 600, 400);
-        m_page->clickInOrder({"Drill"});
+        m_page->clickInOrder({"Try more"});
         QVERIFY(m_page->waitForWidget("Assumed:"));
         m_page->clickInOrder({"Cancel"});
         QVERIFY(m_page->waitForWidget("Stopped after"));

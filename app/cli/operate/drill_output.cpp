@@ -8,10 +8,12 @@
 #include "base/text.h"
 #include "base/word_wrap.h"
 #include "cli/lab_play.h"
+#include "cli/operate/verdict_output.h"
 #include "explain/cause_catalog.h"
 #include "explain/teaching_exercise.h"
 #include "lint/formats.h"
 #include "lint/rule_table.h"
+#include "rootcause/judge.h"
 
 #include <algorithm>
 #include <array>
@@ -25,20 +27,13 @@ namespace {
 using drill::DrillCell, drill::DrillFinding, drill::promises, drill::DrillReport, drill::DrillRow;
 using lint::formatCompilerLocation;
 
-/// Returns the indexes of the drill's findings, grouped by root cause. Omits unavoidable findings, and findings that
-/// the user has marked as accepted.
+/// Returns the findings of each problem that fails the drill.
 std::vector<std::vector<std::size_t>> groupOpenFindings(const DrillOutput& output)
 {
-    const auto& result = output.result;
     std::vector<std::vector<std::size_t>> out;
-    for (std::size_t i = 0; i < result.report.findings.size(); ++i) {
-        if (!result.report.findings[i].isOpen())
-            continue;
-        const auto* cause = result.causeOf(i);
-        const auto sameCause = std::ranges::find_if(
-            out, [&](const auto& group) { return cause != nullptr && result.causeOf(group.front()) == cause; });
-        (sameCause == out.end() ? out.emplace_back() : *sameCause).push_back(i);
-    }
+    for (drill::VerdictProblem& problem : rootcause::makeVerdict(output.result).problems)
+        if (problem.tone == drill::VerdictTone::Error)
+            out.push_back(std::move(problem.findingIndices));
     return out;
 }
 
@@ -47,17 +42,6 @@ std::int64_t roundedSeconds(Duration duration) { return std::chrono::round<std::
 std::string wrapSanitizedParagraph(const std::string& prefix, std::string_view text)
 {
     return wrapWithPrefix(prefix, escapeLineForDisplay(text));
-}
-
-/// Returns a sentence such as "If prometheus-1 is killed: The receiver pager does not get the alert DiskFull."
-std::string formatFindingSentence(const DrillFinding& finding)
-{
-    if (finding.run.failures.empty())
-        return "Without any failure: " + finding.headline;
-    const std::string failures = describeFailures(finding.run.failures);
-    if (finding.headline.find(failures) != std::string::npos)
-        return finding.headline;
-    return "If " + failures + (finding.isAfterRecovery ? ", and that ends: " : ": ") + finding.headline;
 }
 
 std::string formatRunCounts(const DrillOutput& output)
@@ -133,7 +117,7 @@ std::string formatFindingGroup(const DrillOutput& output, const std::vector<std:
 {
     const auto& findings = output.result.report.findings;
     const DrillFinding& first = findings[group.front()];
-    std::string out = wrapSanitizedParagraph("", formatFindingSentence(first) + " [" + first.id + "]");
+    std::string out = wrapSanitizedParagraph("", drill::describeFinding(first) + " [" + first.id + "]");
     for (const auto& line : first.story)
         out += wrapSanitizedParagraph("  " + formatRoundedClock(line.at) + "  ", line.text);
     if (const auto* cause = output.result.causeOf(group.front()))
@@ -141,7 +125,7 @@ std::string formatFindingGroup(const DrillOutput& output, const std::vector<std:
     out += formatRecordingLine(output, group.front());
     for (std::size_t i = 1; i < group.size(); ++i)
         out += wrapSanitizedParagraph(
-                   "  Also:  ", formatFindingSentence(findings[group[i]]) + " [" + findings[group[i]].id + "]") +
+                   "  Also:  ", drill::describeFinding(findings[group[i]]) + " [" + findings[group[i]].id + "]") +
             formatRecordingLine(output, group[i]);
     return out;
 }
@@ -237,7 +221,7 @@ std::string formatBriefFindingGroup(const DrillOutput& output, const std::vector
     otherIds.reserve(group.size());
     for (const std::size_t i : std::span(group).subspan(1))
         otherIds.push_back("[" + findings[i].id + "]");
-    const std::string head = wrapSanitizedParagraph("", formatFindingSentence(first) + " [" + first.id + "]");
+    const std::string head = wrapSanitizedParagraph("", drill::describeFinding(first) + " [" + first.id + "]");
     const std::string tail = formatIdList("  Also:  ", otherIds, " ", 3) + formatRecordingLine(output, group.front());
     const std::size_t causeLines = linesMax - std::min(countReportLines(head + tail), linesMax - causeLinesMin);
     const auto cause = withShortPaths(output.result.causeOf(group.front()));
@@ -364,10 +348,10 @@ std::vector<std::pair<std::string, std::vector<std::string>>> collectNoteSection
         const DrillFinding& finding = report.findings[i];
         const auto watch = output.recordingPaths.contains(i) ? " Watch: " + formatReplayCommand(output, i) : "";
         if (finding.isUnavoidable())
-            unavoidable.push_back(formatFindingSentence(finding) + " " + describeExemption(finding.exemption) + watch);
+            unavoidable.push_back(drill::describeFinding(finding) + " " + describeExemption(finding.exemption) + watch);
         else if (output.acceptanceReasons.contains(i))
             accepted.push_back(
-                formatFindingSentence(finding) + " [" + finding.id + "] " + output.acceptanceReasons.at(i) + watch);
+                drill::describeFinding(finding) + " [" + finding.id + "] " + output.acceptanceReasons.at(i) + watch);
     }
     return {{"Accepted in " + output.acceptFileName, accepted}, {"Expected of any pair", unavoidable},
         {"Assumed", report.assumptions}};
@@ -380,6 +364,16 @@ std::string formatDrillVerdict(const DrillOutput& output)
     return wrapSanitizedParagraph("", report.headline) + joined(caveats, "", [](const std::string& caveat) {
         return wrapSanitizedParagraph("  - ", caveat);
     }) + wrapSanitizedParagraph("", report.summary);
+}
+
+std::string formatRowsAndScope(const DrillOutput& output)
+{
+    const drill::ClusterVerdict verdict = rootcause::makeVerdict(output.result);
+    if (verdict.rows.empty())
+        return {};
+    const std::string advice =
+        verdict.adviceCount == 0 ? "" : " halab check has more advice (" + std::to_string(verdict.adviceCount) + ").";
+    return "\n" + joined(formatVerdictRows(verdict), "\n") + "\n" + wrapSanitizedParagraph("", verdict.scope + advice);
 }
 
 /// Formats the end of the report: the notes, what was not tried, and the run counts.
@@ -421,7 +415,8 @@ std::string renderDrillText(const DrillOutput& output)
             (output.result.report.findings[group.front()].isLossToday() ? lostToday : failures) +=
                 "\n" + (output.isVerbose ? formatFindingGroup(output, group) : formatBriefFindingGroup(output, group));
     }
-    std::string out = formatDrillVerdict(output) + lostToday + formatDeliveryTable(output) + failures;
+    std::string out =
+        formatDrillVerdict(output) + lostToday + formatRowsAndScope(output) + formatDeliveryTable(output) + failures;
     if (!singleReplicas.empty())
         out += "\n" +
             wrapSanitizedParagraph(
@@ -560,6 +555,17 @@ void writeDoubts(json::Writer& out, const DrillReport& report)
     out.endArray();
 }
 
+void writeVerdict(json::Writer& out, const drill::ClusterVerdict& verdict)
+{
+    out.key("verdict").beginObject().field("tone", keywordOf(verdict.tone)).field("scope", verdict.scope);
+    out.key("rows").beginArray();
+    for (const drill::VerdictRow& row : verdict.rows) {
+        out.beginObject().field("part", keywordOf(row.part)).field("effect", keywordOf(row.effect));
+        out.field("tone", keywordOf(row.tone)).field("text", describeRow(row)).endObject();
+    }
+    out.endArray().endObject();
+}
+
 /// Returns the exit code for the default of --fail-on.
 int verdictOf(const DrillOutput& output)
 {
@@ -595,6 +601,7 @@ std::string renderDrillJson(const DrillOutput& output)
         writeDelivery(out, row);
     writeStringArray(out.endArray(), "caveats", describeCaveats(report, report.doubts.size()));
     writeDoubts(out, report);
+    writeVerdict(out, rootcause::makeVerdict(output.result));
     out.key("rows").beginArray();
     for (const DrillRow& row : report.rows)
         writeRow(out, report, row);
@@ -646,8 +653,8 @@ lint::CiReport buildDrillListing(const DrillOutput& output)
         .hasVerdict = isJudged};
     for (const auto& group : groupOpenFindings(output)) {
         const auto* cause = output.result.causeOf(group.front());
-        const auto describeFinding = [&](std::size_t i) {
-            return formatFindingSentence(report.findings[i]) + " [" + report.findings[i].id + "]";
+        const auto describeWithId = [&](std::size_t i) {
+            return drill::describeFinding(report.findings[i]) + " [" + report.findings[i].id + "]";
         };
         const bool failsJob = output.failOn != DrillFailOn::Lost || report.findings[group.front()].isLossToday();
         const auto tried = cause != nullptr && cause->repair ? cause->repair->resultText : "";
@@ -655,7 +662,7 @@ lint::CiReport buildDrillListing(const DrillOutput& output)
             .severity = failsJob ? lint::Severity::Error : lint::Severity::Warning,
             .location = cause != nullptr && !cause->locations.empty() ? cause->locations.front().location
                                                                       : output.defaultLocation,
-            .message = joined(group, " ", describeFinding),
+            .message = joined(group, " ", describeWithId),
             .fix = cause == nullptr ? "" : trimSpace(cause->explanation.text + " " + cause->advice + " " + tried),
             .repair = {}});
     }

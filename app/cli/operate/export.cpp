@@ -87,16 +87,15 @@ Result<ExportSource> readExportSource(const std::string& name, const DeploymentF
         .pairSuggestion = suggestPair(*input)};
 }
 
-/// Returns a callback that names the promise under trial in a terminal's status line.
+/// Returns a callback that shows the progress of the trial in a terminal's status line.
 export_trial::TrialProgress makeTrialStatusLine()
 {
-    return
-        [lastReported = std::size_t{0}](exports::ExportPromise promise, std::size_t done, std::size_t total) mutable {
-            if (std::exchange(lastReported, done + 1) != done + 1 && isatty(STDERR_FILENO) == 1)
-                terminal::statusOnStderr("Trying " + std::to_string(done + 1) + " of " + std::to_string(total) + ": " +
-                    exports::describePromise(promise));
-            return true;
-        };
+    return [lastReported = std::size_t{0}](std::size_t done, std::size_t total) mutable {
+        if (std::exchange(lastReported, done) != done && isatty(STDERR_FILENO) == 1)
+            terminal::statusOnStderr(
+                "Simulating failures: " + std::to_string(done) + " of " + std::to_string(total) + " runs");
+        return true;
+    };
 }
 
 } // namespace

@@ -1,11 +1,14 @@
 #include "cli/operate/export_request.h"
 
+#include "cli/operate/verdict_output.h"
 #include "convert/export_with_diagram.h"
 #include "convert/server_node.h"
 #include "export/documents/summary.h"
 #include "export/plan.h"
 #include "export_trial/export_trial.h"
 
+#include <algorithm>
+#include <iterator>
 #include <utility>
 
 namespace halab::app {
@@ -48,12 +51,21 @@ std::vector<std::string> summarizeSavedExport(
     if (!saved.leftovers.empty())
         out.push_back("Other files in this folder, which are not part of this export: " +
             convert::joinAbbreviated({saved.leftovers.begin(), saved.leftovers.end()}));
+    if (const auto verdict = exports::verdictToShow(exported)) {
+        out.push_back(verdict->sentence);
+        for (const drill::VerdictProblem& problem : verdict->problems)
+            out.push_back("  " + describeProblem(problem));
+        for (const std::string& caveat : verdict->caveats)
+            out.push_back("  " + caveat);
+        std::ranges::move(formatVerdictRows(*verdict), std::back_inserter(out));
+        out.push_back(verdict->scope);
+    }
     for (const exports::ExportSummaryLine& line : exports::summarizeExport(exported)) {
         out.push_back(line.text);
         for (const std::string& detail : line.details)
             out.push_back("  " + detail);
     }
-    if (exported.outcomes.empty())
+    if (!exported.verdict)
         out.emplace_back("These files were not tried.");
     return out;
 }
@@ -89,8 +101,8 @@ void ExportRequest::registerFlags(Flags& flags)
     flags.boolean("sample-jobs", m_options.keepsSampleJobs,
         "Keep the scrape targets that exist only in the lab, such as app:8080. --no-sample-jobs leaves them out.");
     flags.boolean("trial", m_wantsTrial,
-        "Run the files in a simulation before they are written, and stop a Prometheus and an Alertmanager "
-        "there.");
+        "Run the files in a simulation before they are written, with the loss of each server, machine and "
+        "receiver.");
     flags.boolean("accept-lost-alerts", m_acceptsLosses,
         "Exit with 0 even if alerts of the input can no longer fire or reach their receiver.");
 }

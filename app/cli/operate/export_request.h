@@ -4,7 +4,7 @@
 
 #include "base/flags.h"
 #include "common/export_folder.h"
-#include "export_trial/trial.h"
+#include "export_trial/export_trial.h"
 
 #include <string>
 #include <vector>

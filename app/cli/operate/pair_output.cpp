@@ -2,6 +2,7 @@
 
 #include "base/display_escape.h"
 #include "base/text.h"
+#include "cli/operate/verdict_output.h"
 #include "common/terminal.h"
 #include "common/text_wrap.h"
 #include "deploy/pair_files.h"
@@ -66,14 +67,11 @@ struct PairSection {
 
 PairLines formatFailureTable(const pairing::PairResult& result)
 {
-    const auto formatRow = [](const std::string& failure, const std::string& before, const std::string& after) {
-        return padText(failure, 30) + padText(before, 12) + after;
-    };
-    if (result.failures.empty())
+    if (result.verdict.rows.empty())
         return {"", "It could not be tried in a simulation."};
-    PairLines out{"", formatRow("If this fails (simulated)", "Today", "As a pair")};
-    for (const pairing::FailureComparison& row : result.failures)
-        out.push_back(formatRow("  " + row.failure, describeOutcome(row.before), describeOutcome(row.after)));
+    PairLines out = formatVerdictRows(result.verdict, &result.verdictToday);
+    out.insert(out.begin(), "");
+    appendPairLines(out, wrapPairText({}, result.verdict.sentence + " " + result.verdict.scope));
     return out;
 }
 
@@ -113,8 +111,8 @@ void printPairOutcome(const PairOutcome& outcome)
     auto warnings = result.warnings;
     if (std::string risk = outcome.backup ? "" : outcome.patch.describeGitRisk(); !risk.empty())
         warnings.insert(warnings.begin(), std::move(risk)); // it is not in the saved steps, so it must be shown
-    std::vector<PairSection> sections{{"Warnings", warnings}, {"Not certain", result.assumptions},
-        {"Still single", result.stillSingle}, {"Notes", result.notes}};
+    std::vector<PairSection> sections{{"Warnings", warnings}, {"Weak spots", pairing::describeWeakSpots(result)},
+        {"Not certain", result.assumptions}, {"Still single", result.stillSingle}, {"Notes", result.notes}};
     PairLines fileLines = hasPatch ? wrapPairText("  ", outcome.patch.summarize()) : PairLines();
     const auto formatSummary = [&] {
         PairLines out = wrapPairText({}, result.headline);

@@ -238,7 +238,6 @@ void LabPage::connectParts()
     connect(m_cluster, &ClusterTools::statusMessage, m_message, &MessageBar::showMessage);
     connect(
         m_cluster, &ClusterTools::renamed, this, [this](const QString& title) { m_header->title()->setText(title); });
-    connect(m_cluster->verdictBar(), &VerdictBar::drillRequested, this, &LabPage::drillRequested);
     connect(m_cluster->commandBar(), &DesignCommandBar::exportRequested, this, &LabPage::exportRequested);
     connect(m_message, &MessageBar::messageShown, m_announcer, &Announcer::announce);
     connect(m_failure, &FailurePage::retryRequested, this, &LabPage::restart);

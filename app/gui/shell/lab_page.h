@@ -97,7 +97,6 @@ Q_SIGNALS:
     void backRequested();
     void themeToggleRequested();
     void exportRequested();
-    void drillRequested();
     void openFilesRequested(); ///< The user wants to open the files of another cluster.
     /// Emitted when the page switches between showing an exercise and showing a user's own cluster.
     void modeChanged();

@@ -160,20 +160,26 @@ std::string renderReadme(const ExportResult& exported)
 
 std::string trialSection(const ExportResult& exported)
 {
-    std::vector<std::string> outcomes;
-    std::ranges::transform(exported.outcomes, std::back_inserter(outcomes), describeOutcome);
-    if (outcomes.empty())
+    if (!exported.verdict)
         return markdownSection("The trial", {}, "There was none. Nobody has seen these files work yet.\n");
+    const drill::ClusterVerdict& verdict = *exported.verdict;
+    std::vector<std::string> rows, problems;
+    for (const drill::VerdictRow& row : verdict.rows)
+        rows.push_back(describeRow(row));
+    for (const drill::VerdictProblem& problem : verdict.problems)
+        problems.push_back(describeProblem(problem));
+    const auto titledList = [](const std::string& title, const std::vector<std::string>& items) {
+        return items.empty() ? "" : "\n" + title + "\n\n" + markdownList(items);
+    };
     return markdownSection("The trial",
         std::string(exported.alertVerdicts.hasLosses()
-                ? "**The trial uses its own test alerts, so it does not make up for the losses above.** "
+                ? "**The trial knows only the exported alerts, so it does not make up for the losses above.** "
                 : "") +
             "HA Lab read these files back and ran them in a simulation, with its own servers. Stand-ins played your "
-            "receivers and targets, so their real addresses were not tried. It ran none of the commands in README.md. "
-            "Your "
-            "times can differ by a scrape, an "
-            "evaluation and a `group_interval`.",
-        markdownList(outcomes));
+            "receivers and targets, so their real addresses were not tried. It ran none of the commands in README.md.",
+        "**" + escapeMarkdownLine(verdict.sentence) + "** " + verdict.scope + "\n" +
+            titledList("If this fails:", rows) + titledList("Weak spots:", problems) +
+            titledList("Limits of this verdict:", verdict.caveats));
 }
 
 std::string renderReport(const ExportResult& exported)

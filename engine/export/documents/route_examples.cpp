@@ -107,7 +107,8 @@ std::vector<RouteExample> routeExampleAlerts(
 void addReceiverVerification(const ExportPlan& plan, const std::vector<model::Labels>& alerts, Runbook& runbook)
 {
     constexpr std::size_t examplesMax = 500;
-    const auto firstTest = std::ranges::find(runbook.verification, ExportPromise::TestAlert, &RunbookStep::promise);
+    const auto firstTest =
+        std::ranges::find(runbook.verification, RunbookStep::Purpose::TestAlert, &RunbookStep::purpose);
     if (firstTest == runbook.verification.end())
         return;
     const auto setup = readPlannedRoutes(plan, plan.alertmanager.files.front());

@@ -2,9 +2,6 @@
 
 // What the README of an export tells its reader to do: the values to fill in, and the commands to run.
 
-#include "export/promise.h"
-
-#include <optional>
 #include <string>
 #include <vector>
 
@@ -41,10 +38,12 @@ std::string secretFileCommand(const std::string& folder, const std::string& path
 
 /// Shell commands, and the sentences that say what they do and what the user should see.
 struct RunbookStep {
+    /// What a step of the verification demonstrates, for the steps that other code looks up.
+    enum class Purpose { Other, ClusterForms, TestAlert, PrometheusStops, PrometheusReturns, AlertmanagerStops };
+
     std::string command; ///< One or more lines.
     std::string description; ///< May have Markdown code spans.
-    /// The behaviour that the command demonstrates. Set only if the trial can confirm that behaviour.
-    std::optional<ExportPromise> promise = {};
+    Purpose purpose = Purpose::Other;
     std::vector<std::string> machines = {}; ///< Where to run the command. Empty for a target without machines.
 };
 

@@ -76,8 +76,7 @@ ExportSummaryLine summarizeMissingValues(const ExportResult& exported)
             value.name.find(secretPlaceholder) == std::string::npos ? value.name : std::string(secretPlaceholder));
     const TrialPlan& plan = exported.trialPlan;
     const bool hasStandIns = (!plan.unreachableReceivers.empty() || !plan.unfilledAddresses.empty()) &&
-        std::ranges::any_of(exported.outcomes,
-            [](const PromiseOutcome& outcome) { return outcome.verdict != PromiseOutcome::Verdict::NotTried; });
+        exported.verdict && !exported.verdict->rows.empty();
     return {Tone::Warning,
         formatText(I18n::tr("%n value is to be filled in: %1|%n values are to be filled in: %1", nullptr,
                        asCount(exported.missingValues.size())),
@@ -85,36 +84,6 @@ ExportSummaryLine summarizeMissingValues(const ExportResult& exported)
         hasStandIns ? std::vector{I18n::tr("The trial had stand-ins, so the real addresses were not tried.")}
                     : std::vector<std::string>(),
         true};
-}
-
-void summarizeTrial(const ExportResult& exported, std::vector<ExportSummaryLine>& out)
-{
-    const std::vector<PromiseOutcome>& outcomes = exported.outcomes;
-    using Verdict = PromiseOutcome::Verdict;
-    const auto count = [&](Verdict verdict) {
-        return static_cast<std::size_t>(std::ranges::count(outcomes, verdict, &PromiseOutcome::verdict));
-    };
-    std::vector<std::string> failures, reasons;
-    for (const PromiseOutcome& outcome : outcomes)
-        if (outcome.verdict == Verdict::Failed)
-            failures.push_back(describeOutcome(outcome));
-        else if (outcome.verdict == Verdict::NotTried && !outcome.detail.empty())
-            addNoteOnce(reasons, outcome.detail);
-    const std::size_t untried = count(Verdict::NotTried), tried = outcomes.size() - untried;
-    const bool isComplete = reasons.empty() && exported.trialPlan.unreachableReceivers.empty();
-    if (exported.alertVerdicts.hasLosses() || !exported.newErrors.empty()) { // The trial has only its own alerts.
-        if (!failures.empty())
-            out.push_back({Tone::Error, I18n::tr("The simulated trial fails, too."), firstFew(std::move(failures))});
-    } else if (tried > 0)
-        out.push_back({failures.empty() ? isComplete ? Tone::Good : Tone::Plain : Tone::Error,
-            formatText(untried > 0 ? I18n::tr("The simulation could try %2 of the promises, and %1 held.")
-                                   : I18n::tr("In a simulated trial, %1 of %2 promises held."),
-                {std::to_string(count(Verdict::Held)), std::to_string(tried)}),
-            firstFew(std::move(failures))});
-    if (untried > 0)
-        out.push_back({Tone::Warning,
-            I18n::tr("%n promise was not tried.|%n promises were not tried.", nullptr, asCount(untried)),
-            firstFew(std::move(reasons))});
 }
 
 } // namespace
@@ -154,7 +123,9 @@ std::vector<ExportSummaryLine> summarizeExport(const ExportResult& exported)
         out.push_back({Tone::Error, I18n::tr("The check finds errors in these files."), firstFew(std::move(errors))});
     if (exported.notifiesNobody)
         out.push_back({Tone::Error, I18n::tr("These servers can notify nobody.")});
-    summarizeTrial(exported, out);
+    if (!exported.correctedFaults.empty())
+        out.push_back({Tone::Warning, I18n::tr("The export corrects faults that your design still has."),
+            exported.correctedFaults});
     for (const std::string& caveat : exported.releaseCaveats)
         out.push_back({Tone::Warning, caveat});
     if (!exported.omittedServices.empty())
@@ -187,15 +158,24 @@ std::string describeNextStep(const ExportResult& exported, const std::string& re
 
 std::string describeStep(const ExportResult& exported, const RunbookStep& step)
 {
-    const auto outcome = std::ranges::find_if(
-        exported.outcomes, [&](const PromiseOutcome& candidate) { return step.promise == candidate.promise; });
-    if (outcome == exported.outcomes.end())
+    const bool stopsPrometheus = step.purpose == RunbookStep::Purpose::PrometheusStops;
+    if (!exported.verdict || (!stopsPrometheus && step.purpose != RunbookStep::Purpose::AlertmanagerStops))
         return step.description;
-    if (outcome->verdict == PromiseOutcome::Verdict::Failed)
-        return step.description + " In the trial, this DID NOT HOLD. See REPORT.md.";
-    if (outcome->verdict == PromiseOutcome::Verdict::NotTried || outcome->elapsed == Duration{})
+    const drill::VerdictRow* row =
+        exported.verdict->row(stopsPrometheus ? drill::FailedPart::Prometheus : drill::FailedPart::Alertmanager);
+    if (row != nullptr && row->tone == drill::VerdictTone::Error)
+        return step.description + " In the simulation, this FAILED. See REPORT.md.";
+    if (row == nullptr || !stopsPrometheus || row->noticedAfter == Duration{})
         return step.description;
-    return step.description + " In a simulation, this took " + formatHumanDuration(outcome->elapsed) + ".";
+    return step.description + " In a simulation, this took " +
+        formatHumanDuration(std::chrono::ceil<std::chrono::seconds>(row->noticedAfter)) + ".";
+}
+
+std::optional<drill::ClusterVerdict> verdictToShow(const ExportResult& exported)
+{
+    const bool isMisleading = exported.verdict && exported.verdict->tone != drill::VerdictTone::Error &&
+        (exported.alertVerdicts.hasLosses() || !exported.newErrors.empty());
+    return isMisleading ? std::nullopt : exported.verdict;
 }
 
 } // namespace halab::exports

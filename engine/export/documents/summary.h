@@ -18,7 +18,7 @@ struct ExportSummaryLine {
     bool listsMissingValues = false; ///< True if `text` only names ExportResult::missingValues.
 };
 
-/// Returns the lines with the worst news first. Lost alerts are in the first line.
+/// Returns the lines that follow the verdict, with the worst news first. Lost alerts are in the first line.
 std::vector<ExportSummaryLine> summarizeExport(const ExportResult& exported);
 
 /// Returns what to do next with the saved export. `readme` is the path of its README.md for the reader.
@@ -27,7 +27,11 @@ std::string describeNextStep(const ExportResult& exported, const std::string& re
 /// Returns a text such as "2 of 14 alerts are lost. 3 of 14 alerts may be lost.", or an empty string if none is.
 std::string describeLostAlerts(const AlertVerdicts& verdicts);
 
-/// Returns the description of `step`, with what the trial has found out about its promise. Not translated.
+/// Returns the verdict for the top of a summary. Returns std::nullopt if there is none, and if the export has lost
+/// alerts or gained errors that the verdict does not show, because it knows only the exported files.
+std::optional<drill::ClusterVerdict> verdictToShow(const ExportResult& exported);
+
+/// Returns the description of `step`, with what the trial has found out about it. Not translated.
 std::string describeStep(const ExportResult& exported, const RunbookStep& step);
 
 } // namespace halab::exports

@@ -43,14 +43,14 @@ public:
             add(m_runbook.amtool + "cluster show -o extended",
                 "Show the cluster. You see the status ready, and " +
                     spellCount(alertmanagers.size(), "address", "addresses") + ".",
-                ExportPromise::ClusterForms, alertmanagers.members.front());
+                RunbookStep::Purpose::ClusterForms, alertmanagers.members.front());
         if (!servers.empty())
             add(queryCommand(m_plan, m_commands.execPrefix, "up"),
                 "Ask Prometheus for its targets. You see the value 1 for " +
                     (servers.shardCount > 1 ? "each one of its shard."
                                             : spellCount(servers.size() + alertmanagers.size(), "server", "servers") +
                                 ", and for each of your own targets."),
-                ExportPromise::AllServersScraped, servers.members.front());
+                {}, servers.members.front());
         if (!m_commands.logs.empty())
             m_runbook.verification.push_back({m_commands.logs,
                 notifiesLabReceiver(m_plan)
@@ -69,10 +69,9 @@ public:
     }
 
 private:
-    void add(
-        std::string command, std::string description, std::optional<ExportPromise> promise, const PlannedServer& at)
+    void add(std::string command, std::string description, RunbookStep::Purpose purpose, const PlannedServer& at)
     {
-        m_runbook.verification.push_back({std::move(command), std::move(description), promise,
+        m_runbook.verification.push_back({std::move(command), std::move(description), purpose,
             m_plan.platform.hasMachines ? std::vector{m_plan.machineNames[at.machineIndex]}
                                         : std::vector<std::string>()});
     }
@@ -120,8 +119,8 @@ private:
         if (group.size() > 1)
             description += isPerMachine ? " on each machine at the same time"
                                         : " to " + bothOrAll(group.size()) + " Alertmanagers";
-        add(joined(commands, "\n"), description + ". " + describeTestAlertReceivers("TryIt"), ExportPromise::TestAlert,
-            group.members.front());
+        add(joined(commands, "\n"), description + ". " + describeTestAlertReceivers("TryIt"),
+            RunbookStep::Purpose::TestAlert, group.members.front());
         if (isPerMachine)
             m_runbook.verification.back().machines = machinesOf(m_plan, group);
     }
@@ -133,10 +132,10 @@ private:
         add(m_commands.setLastServerRunning(group, false),
             std::string(group.shardCount > 1 ? "Stop one Prometheus of each shard" : "Stop one Prometheus") +
                 ". You get one notification for " + alert + ".",
-            ExportPromise::PrometheusStops, group.members.back());
+            RunbookStep::Purpose::PrometheusStops, group.members.back());
         add(m_commands.setLastServerRunning(group, true),
             "Start it again. You get one notification that " + alert + " is resolved.",
-            ExportPromise::PrometheusReturns, group.members.back());
+            RunbookStep::Purpose::PrometheusReturns, group.members.back());
     }
 
     void addAlertmanagerOutage()
@@ -147,7 +146,7 @@ private:
         add(amtoolIn(group.members.front()) + testAlertArguments("TryAgain"),
             "Send another test alert. You still get one notification for it. If your routes put it into one group with "
             "TryIt, that waits for the `group_interval`.",
-            ExportPromise::AlertmanagerStops, group.members.front());
+            RunbookStep::Purpose::AlertmanagerStops, group.members.front());
         add(m_commands.setLastServerRunning(group, true), "Start the Alertmanager again.", {}, group.members.back());
     }
 

@@ -261,6 +261,9 @@ void addUnreachableAddresses(const ExportPlan& plan, const std::vector<MissingVa
     for (const MissingValue& value : values)
         if (value.kind == ValueKind::DeadAddress)
             out.unfilledAddresses.insert(value.text);
+    out.labHeartbeatUrls = plan.labHeartbeatUrls;
+    if (!plan.platform.hasTestReceiver)
+        out.labNotificationUrls = plan.labNotificationUrls;
     if (plan.hasLabNodes)
         return;
     out.brokenAddresses = out.unfilledAddresses;

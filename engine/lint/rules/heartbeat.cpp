@@ -22,6 +22,8 @@ const deploy::AlertRule* findHeartbeatRule(const DeploymentView& view, const dep
 
 void checkHeartbeatMissing(const DeploymentView& view, RuleReporter& report)
 {
+    if (view.deployment().hasRealIntervals) // A design is judged as exported, and its export adds the heartbeat.
+        return;
     const deploy::PrometheusSetup* first = nullptr;
     for (const deploy::DeployedServer& server : view.deployment().servers) {
         if (!server.prometheus)

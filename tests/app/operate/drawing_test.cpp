@@ -8,10 +8,10 @@
 #include "gui/operate/cluster/cluster_panel.h"
 #include "gui/operate/editor/changes_view.h"
 #include "gui/operate/editor/topology_editor.h"
-#include "gui/operate/editor/weak_spot_list.h"
+#include "gui/operate/verdict/verdict_view.h"
 #include "gui/shell/clusters/cluster_editing.h"
 #include "gui/shell/clusters/lab_drill.h"
-#include "gui/shell/clusters/weak_spot_finder.h"
+#include "gui/shell/clusters/live_verdict.h"
 #include "gui/shell/menus/node_commands.h"
 #include "gui/workspace/panes/run_panes.h"
 #include "gui/workspace/recordings/recording_page.h"
@@ -34,7 +34,7 @@ class DrawingWindowTest : public QObject {
     ClusterEditing& editing() { return m_lab->page().cluster()->editing(); }
     TopologyView& view() { return *m_lab->page().topology(); }
     EditorOverlay& overlay() { return editing().editor().overlay(); }
-    WeakSpotFinder& weakSpots() { return m_lab->window().drill().weakSpots(); }
+    LiveVerdict& liveVerdict() { return m_lab->window().drill().liveVerdict(); }
 
     void open(const ClusterStart& start)
     {
@@ -90,9 +90,9 @@ class DrawingWindowTest : public QObject {
         dialog->accept();
         m_student->comeBack();
     }
-    bool finishesWeakSpots()
+    bool reachesVerdict()
     {
-        return m_student->waitFor([&] { return weakSpots().isFinished(); });
+        return m_student->waitFor([&] { return liveVerdict().isFinished(); });
     }
 
 private Q_SLOTS:
@@ -136,23 +136,23 @@ private Q_SLOTS:
         drawLink("alertmanager-1", "webhook");
         QVERIFY(showsLink("alertmanager-1", "webhook", LinkLayer::Notification));
 
-        m_student->click(m_student->find("weakSpots"));
-        QVERIFY(finishesWeakSpots());
+        m_student->click(m_student->find("simulateFailures"));
+        QVERIFY(reachesVerdict());
         m_lab->pictures("drawing-weak-spots");
         QStringList marked;
         for (const auto& mark : overlay().marks())
             marked << QString::fromStdString(mark.place.name + " " + mark.place.otherEnd).trimmed();
         for (const char* place : {"prometheus-1", "alertmanager-1", "machine-1", "alertmanager-1 webhook"})
             QVERIFY2(marked.contains(place), qPrintable(marked.join(", ")));
-        for (int fixes = 0; !weakSpots().list().items().isEmpty(); ++fixes) {
+        for (int fixes = 0; !liveVerdict().view().cards().isEmpty(); ++fixes) {
             QVERIFY(fixes < 4);
             const auto edits = editing().state().undoCount;
-            QVERIFY2(m_student->find("fixWeakSpot"), qPrintable(weakSpots().list().items().front().text));
-            m_student->click(m_student->find("fixWeakSpot"));
+            QVERIFY2(m_student->find("fixProblem"), qPrintable(liveVerdict().view().cards().front().title));
+            m_student->click(m_student->find("fixProblem"));
             QVERIFY(m_student->waitFor([&] { return editing().state().undoCount > edits; }));
-            QVERIFY(finishesWeakSpots());
+            QVERIFY(reachesVerdict());
         }
-        QCOMPARE(m_student->find<WrapLabel>("weakSpotsHeading")->text(), QStringLiteral("No weak spot found"));
+        QCOMPARE(m_student->find<WrapLabel>("verdictSentence")->text(), QStringLiteral("No weak spot was found."));
         QVERIFY(overlay().marks().empty());
         m_lab->pictures("drawing-finished");
     }
@@ -232,7 +232,7 @@ private Q_SLOTS:
     void editClearsMarksAndWatchShowsTheDuplicate()
     {
         open(clusterFromCounts({.prometheus = 1}));
-        m_student->click(m_student->find("weakSpots"));
+        m_student->click(m_student->find("simulateFailures"));
         QVERIFY(m_student->waitFor([&] { return !overlay().marks().empty(); }));
         editing().request(lab::makeLinkEdit(
             lab::DesignEdit::unlink, {.from = "alertmanager-1", .to = "alertmanager-2", .layer = LinkLayer::Gossip}));
@@ -241,11 +241,12 @@ private Q_SLOTS:
         connect(&m_lab->window().controller(), &LabController::redesigned, &scope,
             [&] { wereMarksCleared = overlay().marks().empty(); });
         QVERIFY(offersUndo("Take alertmanager-2 out of the gossip") && wereMarksCleared);
-        QVERIFY(finishesWeakSpots());
-        const auto items = weakSpots().list().items();
-        const auto duplicate = std::ranges::find(items, "Without any failure", &WeakSpotList::Item::title);
+        QVERIFY(reachesVerdict());
+        const auto items = liveVerdict().view().cards();
+        const auto duplicate =
+            std::ranges::find_if(items, [](const auto& card) { return card.title.startsWith("Without any failure"); });
         QVERIFY(duplicate != items.end());
-        Q_EMIT weakSpots().list().watchRequested(std::size_t(duplicate - items.begin()));
+        Q_EMIT liveVerdict().view().watchRequested(std::size_t(duplicate - items.begin()));
         const auto recording = [&] { return m_lab->window().runFiles().page(); };
         QVERIFY(m_student->waitFor([&] { return recording() && recording()->isVisible(); }));
         m_lab->pictures("drawing-watch");

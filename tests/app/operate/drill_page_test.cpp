@@ -94,7 +94,7 @@ private Q_SLOTS:
     {
         openSampleCluster();
         m_lab->picture(QStringLiteral("drill-button"));
-        m_student->click(find("drill"));
+        m_student->click(find("tryMore"));
         QVERIFY(waitForDrillEnd() && hasAvoidableAlertLoss());
         QVERIFY(m_lab->window().controller().isPaused());
         QVERIFY2(storyText().contains(QStringLiteral("conf/prometheus.yml, line 6")), qPrintable(storyText()));
@@ -112,7 +112,7 @@ private Q_SLOTS:
         // A look at the cluster keeps the result.
         const auto scenario = page().lastUpdate().scenario;
         m_student->key(Qt::Key_Escape);
-        m_student->click(find("drill"));
+        m_student->click(find("tryMore"));
         QVERIFY(waitForDrillEnd() && page().lastUpdate().scenario == scenario);
 
         m_student->click(find("drillWatch"));

@@ -148,10 +148,10 @@ private Q_SLOTS:
         const auto target = folder.filePath(QStringLiteral("pair"));
         page->save(target); // deferred until the export has been verified
         QVERIFY(student.waitFor([&] { return page->isTrialFinished(); }));
-        QVERIFY(summaryOf(*page).contains(QStringLiteral("8 of 8")));
+        QVERIFY(summaryOf(*page).contains(QStringLiteral("A Prometheus\none page")));
         QCOMPARE(student.find<QLabel>(QStringLiteral("exportChecked"))->text(),
             "Next: install it as README.md describes. REPORT.md says what has changed.");
-        QVERIFY(readFileBytes(target + QStringLiteral("/REPORT.md")).contains("Holds after"));
+        QVERIFY(readFileBytes(target + QStringLiteral("/REPORT.md")).contains("A Prometheus: one page"));
         const auto* openButton = student.find(QStringLiteral("exportOpen"));
         QVERIFY(openButton && openButton->hasFocus());
         QCOMPARE(QString::fromUtf8(readFileBytes(target + QStringLiteral("/conf/rules.yml"))),

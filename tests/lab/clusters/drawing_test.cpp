@@ -61,7 +61,9 @@ class DrawingTest : public QObject {
     }
     static drill::DrillReport searchWeakSpots(const Exercise& cluster)
     {
-        drill::Drill drill({.nodes = cluster.nodes, .site = cluster.site}, drill::weakSpotOptions());
+        using enum drill::DrillPromise; // These nodes lack the export's rules, which would notice a failure.
+        drill::Drill drill({.nodes = cluster.nodes, .site = cluster.site},
+            {.promises = {Notified, InTime, Once, Truthful, Silenced}, .isBrief = true});
         drill.finish();
         return drill.report();
     }
@@ -294,3 +296,4 @@ private Q_SLOTS:
 
 HALAB_TEST(DrawingTest, "drawing")
 #include "drawing_test.moc"
+#include "drill/drill.h"

@@ -1,10 +1,10 @@
-// Checks the verdict of Weak spots against ordinary runs of the drawn cluster. HALAB_SEEDS=50 draws 50 clusters, from
-// HALAB_SEED on.
+// Checks the verdict of the side panel against ordinary runs of the drawn cluster. HALAB_SEEDS=50 draws 50 clusters,
+// from HALAB_SEED on.
 
 #include "base/text.h"
 #include "cluster/nodes/kinds.h"
 #include "drill/weak_spots.h"
-#include "rootcause/deployment_drill.h"
+#include "rootcause/judge.h"
 #include "support/opened_cluster.h"
 #include "support/random_design_edits.h"
 #include "support/registry.h"
@@ -35,7 +35,7 @@ class WeakSpotsTest : public QObject {
     static drill::DrillReport searchWeakSpots(Session& session)
     {
         rootcause::DeploymentDrill runner(
-            rootcause::loadLabDrillInput(session.asLabFiles()).value(), drill::weakSpotOptions());
+            rootcause::loadLabDrillInput(session.asLabFiles()).value(), optionsFor(rootcause::JudgeDepth::EachFailure));
         runner.finish();
         return runner.result().report;
     }

@@ -74,7 +74,7 @@ ClusterPanel::ClusterPanel(LabController& controller, QWidget* parent)
     auto* headBox = new QWidget(this);
     auto* head = new FlowLayout(headBox, 6, 4); // the counts wrap below a long heading
     headRow->addWidget(headBox);
-    m_heading = new QLabel(this);
+    m_heading = new QLabel(tr("Advice"), this);
     m_heading->setProperty("role", "section");
     head->addWidget(m_heading);
     for (const char* meaning : {"alert", "pending", "gossip"}) {
@@ -93,19 +93,20 @@ ClusterPanel::ClusterPanel(LabController& controller, QWidget* parent)
     m_column->setSpacing(6);
     m_noFindingsLabel = new WrapLabel(m_list);
     m_noFindingsLabel->setObjectName(QStringLiteral("noFindings"));
+    m_noFindingsLabel->setProperty("role", "muted");
     m_showHintsButton = new QPushButton(this);
     m_showHintsButton->setObjectName(QStringLiteral("showHints"));
     m_notes = new WrapLabel(m_list);
     m_notes->setObjectName(QStringLiteral("clusterNotes"));
     m_notes->setProperty("role", "muted");
     m_notes->setTextInteractionFlags(Qt::TextSelectableByMouse);
-    m_notes->setContentsMargins(8, 6, 8, 0);
+    m_notes->setContentsMargins(0, 6, 0, 0);
     m_coverage = new WrapLabel(m_list);
     m_coverage->setObjectName(QStringLiteral("coverage"));
     m_coverage->setProperty("role", "muted");
     m_coverage->setTextInteractionFlags(Qt::TextSelectableByMouse);
-    m_coverage->setContentsMargins(8, 6, 8, 0);
-    m_noFindingsLabel->setContentsMargins(8, 2, 8, 2);
+    m_coverage->setContentsMargins(0, 6, 0, 0);
+    m_noFindingsLabel->setContentsMargins(0, 2, 0, 2);
     m_showNotesButton = new QPushButton(this);
     m_showNotesButton->setObjectName(QStringLiteral("showNotes"));
     m_showNotesButton->setCheckable(true);
@@ -113,12 +114,12 @@ ClusterPanel::ClusterPanel(LabController& controller, QWidget* parent)
     m_timingNote = new WrapLabel(m_list);
     m_timingNote->setObjectName(QStringLiteral("timingNote"));
     m_timingNote->setProperty("role", "muted");
-    m_timingNote->setContentsMargins(8, 0, 8, 2);
+    m_timingNote->setContentsMargins(0, 6, 0, 2);
     m_column->addLayout(headRow);
-    m_column->addWidget(m_timingNote);
     m_column->addWidget(m_noFindingsLabel);
     m_column->addWidget(m_showHintsButton);
     m_column->addWidget(m_coverage);
+    m_column->addWidget(m_timingNote);
     m_column->addWidget(m_showNotesButton);
     m_column->addWidget(m_notes);
     m_column->addStretch(1);
@@ -202,7 +203,7 @@ void ClusterPanel::setCluster(const ClusterStart& start)
     m_checked = start.files;
     ++m_generation;
     m_lintTimer.stop();
-    m_heading->setText(start.files ? tr("Your files") : tr("Your cluster"));
+    m_explainedRules.clear();
     m_pairButton->setVisible(m_isFromFiles && !start.files->isLab() &&
         (std::ranges::any_of(start.files->findings(), pairing::isRepairedByPair) ||
             start.files->deployment().serversOfKind(deploy::ServerKind::Alertmanager).size() > 1));
@@ -227,8 +228,8 @@ void ClusterPanel::showSnapshot(const lab::SnapshotPtr& snapshot)
 void ClusterPanel::setRunsFaster(bool runsFaster)
 {
     m_timingNote->setText(runsFaster
-            ? tr("It runs with short intervals. Findings, weak spots, the drill and the export do not use them.")
-            : tr("It runs with the intervals of its files, so an alert can take minutes."));
+            ? tr("The picture runs with short intervals. The verdict and the export do not use them.")
+            : tr("The picture runs with the intervals of its files, so an alert can take minutes."));
 }
 
 void ClusterPanel::scheduleLint()
@@ -264,6 +265,12 @@ void ClusterPanel::showCheckedFiles(const std::shared_ptr<OwnFiles>& files)
 
 void ClusterPanel::addSection(QWidget* section) { m_column->insertWidget(0, section); }
 
+void ClusterPanel::setExplainedRules(std::set<std::string> rules)
+{
+    if (std::exchange(m_explainedRules, std::move(rules)) != m_explainedRules)
+        showFindings();
+}
+
 void ClusterPanel::showFindings()
 {
     for (auto* card : m_cards) {
@@ -273,12 +280,10 @@ void ClusterPanel::showFindings()
     m_cards.clear();
     highlightFinding(nullptr); // a deleted card reports no end of its hover
     auto findings = m_checked ? m_checked->findings() : std::vector<lint::CheckFinding>{};
-    for (auto& finding : findings)
-        if (!m_isFromFiles &&
-            finding.rule == lint::noDeadMansSwitch.id) { // an always-firing alert would fill the picture
-            finding.severity = Severity::Hint;
-            finding.fix = tr("The export adds a heartbeat alert and its route.").toStdString();
-        }
+    // A repair of the user's own files stays on offer, because the verdict's fix changes only the running nodes.
+    std::erase_if(findings, [&](const lint::CheckFinding& finding) {
+        return m_explainedRules.contains(finding.rule) && !(m_isFromFiles && finding.repair);
+    });
     for (auto& finding : findings)
         if (const auto exercise = explain::formatExerciseReference(finding.rule); !exercise.empty())
             finding.fix += "\n" + exercise;
@@ -331,10 +336,8 @@ void ClusterPanel::showCoverage()
     const auto coverage = m_checked ? m_checked->coverage() : lint::CheckCoverage{};
     const bool isFullyChecked = m_checked && coverage.gaps.empty();
     m_noFindingsLabel->setText(!m_checked ? tr("Not checked yet.")
-            : !isFullyChecked             ? tr("No problems found, but not everything could be checked.")
-            : m_isFromFiles ? tr("✓ No problems found in these files. “Weak spots” also tries what a failure would do.")
-                            : tr("✓ No problems found in this cluster."));
-    setLook(m_noFindingsLabel, "role", isFullyChecked ? QStringLiteral("ok") : QStringLiteral("muted"));
+            : isFullyChecked              ? tr("There is no further advice.")
+                                          : tr("There is no further advice, but not everything could be checked."));
     QStringList lines;
     for (const auto& sentence : lint::describeCheckedGroups(coverage))
         lines << sanitizeLine(sentence);
@@ -365,7 +368,6 @@ void ClusterPanel::showSeverityCounts()
         return int(std::ranges::count_if(m_cards,
             [&](const FindingCard* card) { return card->finding().severity == severity && !card->isRepaired(); }));
     };
-    Q_EMIT findingsCounted(m_checked ? countOf(Severity::Error) : -1, countOf(Severity::Warning));
     for (int i = 0; i < m_severityChips.size(); ++i) {
         const int count = countOf(Severity(i));
         m_severityChips[i]->setText(

@@ -1,7 +1,7 @@
 #pragma once
 
-// The overview in the side panel of a user's own cluster. It lists the lint findings of the design, and checks again
-// after each edit. For opened files, it checks those files with the edits patched in.
+// The overview in the side panel of a user's own cluster. Below the verdict, it lists the findings of `halab check`
+// as advice, and checks again after each edit. For opened files, it checks those files with the edits patched in.
 
 #include "gui/operate/cluster/cluster_start.h"
 #include "gui/session/node_mark.h"
@@ -10,6 +10,7 @@
 #include <QTimer>
 
 #include <optional>
+#include <set>
 
 class QLabel;
 class QPushButton;
@@ -35,6 +36,8 @@ public:
     const ClusterStart& start() const { return m_current; }
     void showSnapshot(const lab::SnapshotPtr& snapshot);
     void addSection(QWidget* section); ///< Places `section` above the findings.
+    /// Hides the findings of these rules, because the verdict already names them as causes.
+    void setExplainedRules(std::set<std::string> rules);
     void setRunsFaster(bool runsFaster); ///< Says whether the lab shortens the intervals of the design.
     /// Returns the user's files as they were opened, or as a patch has left them. nullptr for another cluster.
     std::shared_ptr<OwnFiles> openedFiles() const { return m_isFromFiles ? m_original.files : nullptr; }
@@ -48,7 +51,6 @@ Q_SIGNALS:
     void openFilesRequested();
     void patchRequested();
     void pairRequested();
-    void findingsCounted(int errors, int warnings); ///< `errors` is -1 before the first check.
     /// Asks the topology view to mark the nodes of the hovered or expanded finding, and to draw its missing links.
     /// Empty arguments clear the marks.
     void marksRequested(const halab::app::NodeMarks& nodes, const std::vector<halab::lab::LinkView>& missing);
@@ -83,6 +85,7 @@ private:
     /// The files to which the findings refer: the user's, if they can hold all edits, and otherwise those of the
     /// design.
     std::shared_ptr<OwnFiles> m_checked;
+    std::set<std::string> m_explainedRules;
     int m_generation = 0; ///< Incremented by each edit, so that the result of an older check is dropped.
     QTimer m_lintTimer;
     WrapLabel* m_timingNote = nullptr;

@@ -11,6 +11,7 @@
 #include "gui/operate/drill/drill_table.h"
 #include "gui/views/accessibility/announcer.h"
 #include "gui/workspace/panes/run_header_bar.h"
+#include "rootcause/judge.h"
 
 #include <QProgressBar>
 #include <QPushButton>
@@ -20,18 +21,28 @@
 
 namespace halab::app {
 
-void DrillPage::begin(const QString& title, rootcause::DrillInput input, ClusterUpdater updateCluster)
+void DrillPage::begin(
+    const QString& title, rootcause::DrillInput input, ClusterUpdater updateCluster, const DrillUpdate* known)
 {
     m_header->title()->setText(tr("Drill: %1").arg(sanitizeLine(title)));
-    const bool isCurrent = m_lastUpdate.isFinished && !m_isStopped && m_lastUpdate.result.report.isComplete &&
-        !input.source.files.empty() && input.source.files == m_input.source.files;
+    const bool isCurrent = m_lastUpdate.isFinished && !m_isStopped && !m_isResultBorrowed &&
+        m_lastUpdate.result.report.isComplete && !input.source.files.empty() &&
+        input.source.files == m_input.source.files;
     m_input = std::move(input);
     m_updateCluster = std::move(updateCluster);
     m_repairs.clear();
     showNote({});
     resetRecordingState();
-    if (!isCurrent)
-        start(1);
+    if (isCurrent)
+        return;
+    if (known == nullptr)
+        return start(1);
+    cancel();
+    m_options.simultaneousFailures = 1;
+    m_shownFindingId.clear();
+    m_hasUserSelection = m_isStopped = false;
+    m_isResultBorrowed = true;
+    onDrillUpdate(*known);
 }
 
 void DrillPage::cancel() { m_runner->cancel(); }
@@ -42,9 +53,9 @@ void DrillPage::start(int simultaneousFailures)
 {
     m_options.simultaneousFailures = simultaneousFailures;
     m_shownFindingId.clear();
-    m_hasUserSelection = m_isStopped = false;
+    m_hasUserSelection = m_isStopped = m_isResultBorrowed = false;
     m_sinceStart.start();
-    m_runner->start(m_input, m_options);
+    m_runner->start([input = m_input] { return input; }, m_options);
     m_tabs->setCurrent(m_tabs->button(drill_part::table) != nullptr ? drill_part::table : drill_part::finding);
     focusFirst(); // the clicked button is about to be hidden
     resetRecordingState();
@@ -58,8 +69,10 @@ void DrillPage::onDrillUpdate(const DrillUpdate& drillUpdate)
     const bool isBroken = !report.findings.empty() && !report.findings.front().isUnavoidable();
     const bool hasVerdict = drillUpdate.isFinished || isBroken;
     m_headline->setText(hasVerdict ? sanitizeText(report.headline) : tr("Trying each failure…"));
+    const drill::ClusterVerdict verdict = rootcause::makeVerdict(m_lastUpdate.result);
+    m_rows->setText(drillUpdate.isFinished ? sanitizeLine(joined(verdict.rows, " · ", drill::describeRow)) : QString());
     m_summary->setText(drillUpdate.isFinished
-            ? sanitizeText(report.summary)
+            ? sanitizeText(trimSpace(report.summary + " " + verdict.scope))
             : tr("The drill runs a simulated copy of this cluster. No notification leaves it."));
     const bool isUnknown =
         drillUpdate.isFinished && (!report.isComplete || report.outcome == drill::DrillReport::Outcome::NotEvaluated);
@@ -120,7 +133,9 @@ void DrillPage::showProgress()
     if (!canStop && m_stopButton->hasFocus())
         focusFirst();
     m_stopButton->setVisible(canStop);
-    m_twoFailuresButton->setVisible(m_options.simultaneousFailures == 1 && isFinished && report.isComplete &&
+    m_tryMoreButton->setText(
+        m_isResultBorrowed ? tr("Try each failure at more moments") : tr("Try two failures at once"));
+    m_tryMoreButton->setVisible(m_options.simultaneousFailures == 1 && isFinished && report.isComplete &&
         report.rows.size() > 1 && !report.notifiesNobody);
 }
 
@@ -200,7 +215,7 @@ void DrillPage::applyRepair()
     auto after = rootcause::withRepairApplied(m_input, cause->repair->edits);
     if (!after)
         return showNote(tr("Could not fix this: %1").arg(sanitizeText(after.error().toString())));
-    const bool wasAppliedToCluster = m_updateCluster && m_updateCluster(m_input.cluster, after->cluster);
+    const bool wasAppliedToCluster = m_updateCluster && m_updateCluster(m_input.ownCluster(), after->ownCluster());
     m_repairs.push_back(
         {.previousInput = std::exchange(m_input, std::move(*after)), .wasAppliedToCluster = wasAppliedToCluster});
     showNote(wasAppliedToCluster
@@ -216,7 +231,7 @@ void DrillPage::undoRepair()
     auto last = std::move(m_repairs.back());
     m_repairs.pop_back();
     if (last.wasAppliedToCluster)
-        m_updateCluster(m_input.cluster, last.previousInput.cluster);
+        m_updateCluster(m_input.ownCluster(), last.previousInput.ownCluster());
     m_input = std::move(last.previousInput);
     start(m_options.simultaneousFailures);
     showNote(tr("The last fix was taken back."));

@@ -1,10 +1,11 @@
 #pragma once
 
-// The "Drill…" page. A drill injects failures into a simulated copy of the user's cluster, and checks guarantees
+// The page with the full table of a verdict. A drill injects failures into a simulated copy of the user's cluster, and
+// checks guarantees
 // ("promises") such as one notification per alert. The page shows the results and explains the violations. The cluster
 // itself is paused meanwhile.
 
-#include "gui/operate/drill/async_drill_runner.h"
+#include "gui/operate/verdict/async_drill_runner.h"
 
 #include <QElapsedTimer>
 #include <QWidget>
@@ -40,7 +41,9 @@ public:
     /// Starts a drill that simulates each possible failure, one at a time. `updateCluster` applies repairs to the
     /// original cluster. If it is empty, repairs affect only the drill's copy of the cluster. A complete result is kept
     /// if the files are the same as in the previous call.
-    void begin(const QString& title, rootcause::DrillInput input, ClusterUpdater updateCluster = {});
+    /// With `known`, the page shows that result instead, and offers to try more.
+    void begin(const QString& title, rootcause::DrillInput input, ClusterUpdater updateCluster = {},
+        const DrillUpdate* known = nullptr);
     /// Cancels all background work.
     void cancel();
     void focusFirst();
@@ -103,6 +106,7 @@ private:
     /// True once the user has made a selection. Until then, the first finding is shown.
     bool m_hasUserSelection = false;
     bool m_isStopped = false;
+    bool m_isResultBorrowed = false; ///< The result is that of the side panel, which tries less than this page.
     QElapsedTimer m_sinceStart;
     std::optional<drill::DrillFinding> m_findingBeingRecorded;
 
@@ -114,6 +118,7 @@ private:
     QLabel* m_simulatedBadge = nullptr;
     QFrame* m_verdictCard = nullptr;
     WrapLabel* m_headline = nullptr;
+    WrapLabel* m_rows = nullptr;
     WrapLabel* m_caveats = nullptr;
     WrapLabel* m_deliveries = nullptr;
     WrapLabel* m_summary = nullptr;
@@ -134,7 +139,7 @@ private:
     QWidget* m_limitsBox = nullptr;
     ElidedLabel* m_notTriedLabel = nullptr;
     ElidedLabel* m_assumptionsLabel = nullptr;
-    QPushButton* m_twoFailuresButton = nullptr;
+    QPushButton* m_tryMoreButton = nullptr;
 };
 
 /// The ids of the page's tabs.

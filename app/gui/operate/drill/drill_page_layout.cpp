@@ -110,6 +110,7 @@ QWidget* DrillPage::makeVerdict()
     auto* column = makeCardLayout(this, 10);
     m_verdictCard = static_cast<QFrame*>(column->parentWidget());
     m_headline = withObjectName(new WrapLabel(m_verdictCard), "drillHeadline");
+    m_rows = withObjectName(new WrapLabel(m_verdictCard), "drillRows");
     m_caveats = withObjectName(new WrapLabel(m_verdictCard), "drillCaveats");
     m_deliveries = withObjectName(new WrapLabel(m_verdictCard), "drillDeliveries");
     m_summary = new WrapLabel(m_verdictCard);
@@ -120,7 +121,8 @@ QWidget* DrillPage::makeVerdict()
     row->setContentsMargins(0, 2, 0, 0);
     row->addWidget(m_note, 1);
     row->addWidget(m_undoButton);
-    for (QWidget* widget : std::initializer_list<QWidget*>{m_headline, m_caveats, m_summary, m_deliveries, m_noteBox})
+    for (QWidget* widget :
+        std::initializer_list<QWidget*>{m_headline, m_rows, m_caveats, m_summary, m_deliveries, m_noteBox})
         column->addWidget(widget);
     return m_verdictCard;
 }
@@ -172,12 +174,12 @@ QWidget* DrillPage::makeFooter()
     lines->setSpacing(2);
     lines->addWidget(m_notTriedLabel);
     lines->addWidget(m_assumptionsLabel);
-    m_twoFailuresButton = withObjectName(new QPushButton(tr("Try two failures at once"), footer), "drillPairs");
-    m_twoFailuresButton->setToolTip(tr("This takes much longer. You can cancel it at any time."));
+    m_tryMoreButton = withObjectName(new QPushButton(tr("Try two failures at once"), footer), "drillPairs");
+    m_tryMoreButton->setToolTip(tr("This takes much longer. You can cancel it at any time."));
     auto* row = new QHBoxLayout(footer);
     row->setContentsMargins(0, 0, 0, 0);
     row->addWidget(m_limitsBox, 1);
-    row->addWidget(m_twoFailuresButton);
+    row->addWidget(m_tryMoreButton);
     return footer;
 }
 
@@ -219,7 +221,7 @@ void DrillPage::connectSignals()
         m_isStopped = true;
         m_runner->stop();
     });
-    connect(m_twoFailuresButton, &QPushButton::clicked, this, [this] { start(2); });
+    connect(m_tryMoreButton, &QPushButton::clicked, this, [this] { start(m_isResultBorrowed ? 1 : 2); });
     connect(m_watchButton, &QPushButton::clicked, this, &DrillPage::recordSelectedFinding);
     connect(m_copyLinkButton, &QPushButton::clicked, this, &DrillPage::copyLinkRequested);
     connect(m_fixButton, &QPushButton::clicked, this, &DrillPage::applyRepair);
@@ -271,6 +273,7 @@ void DrillPage::updateLayout()
     m_tableBox->setVisible(isWide || isTable);
     m_detailsPane->setVisible(!isTable);
     m_summary->setVisible(isWide && isTall && !m_summary->text().isEmpty());
+    m_rows->setVisible(isWide && isTall && !m_rows->text().isEmpty());
     m_deliveries->setVisible(isWide && isTall && !m_deliveries->text().isEmpty());
     m_caveats->setVisible(!m_caveats->text().isEmpty());
     m_legend->setVisible(isTall);

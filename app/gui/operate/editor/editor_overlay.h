@@ -32,7 +32,7 @@ public:
     struct Mark {
         drill::WeakSpot::Place place;
         QString text;
-        std::size_t spot = 0; ///< The index of its weak spot in the list.
+        std::size_t spot = 0; ///< The index of its problem in the verdict.
     };
 
     /// Creates the overlay as a child of `view`. It follows the size of the view.

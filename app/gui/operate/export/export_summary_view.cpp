@@ -3,6 +3,7 @@
 #include "base/text.h"
 #include "gui/kit/widgets/text/display_text.h"
 #include "gui/kit/widgets/wrap_label.h"
+#include "gui/operate/verdict/verdict_view.h"
 
 #include <QVBoxLayout>
 
@@ -30,29 +31,34 @@ const char* labelRoleOf(exports::ExportSummaryLine::Tone tone)
 ExportSummaryView::ExportSummaryView(QWidget* parent)
     : QFrame(parent)
     , m_column(new QVBoxLayout(this))
+    , m_verdict(new VerdictView(this))
 {
     setObjectName(QStringLiteral("exportSummary"));
     setAccessibleName(tr("Summary of the export"));
     m_column->setContentsMargins(18, 10, 14, 10);
     m_column->setSpacing(2);
+    m_column->addWidget(m_verdict);
 }
 
 void ExportSummaryView::setExport(const exports::ExportResult& exported, bool isTried)
 {
-    auto lines = exports::summarizeExport(exported);
-    if (!isTried)
-        lines.push_back({.text = tr("HA Lab is trying these files in a simulation…").toStdString()});
-    setLines(lines);
+    const auto verdict = isTried
+        ? exports::verdictToShow(exported)
+        : drill::ClusterVerdict{.sentence = tr("HA Lab is trying these files in a simulation…").toStdString()};
+    m_verdict->setVerdict(verdict.value_or(drill::ClusterVerdict()));
+    m_verdict->setVisible(verdict.has_value());
+    setLines(exports::summarizeExport(exported));
 }
 
 void ExportSummaryView::setMessage(const std::string& text, exports::ExportSummaryLine::Tone tone)
 {
+    m_verdict->hide();
     setLines({{.tone = tone, .text = text}});
 }
 
 void ExportSummaryView::setLines(const std::vector<exports::ExportSummaryLine>& lines)
 {
-    qDeleteAll(findChildren<WrapLabel*>());
+    qDeleteAll(findChildren<WrapLabel*>(Qt::FindDirectChildrenOnly));
     const auto addLabel = [this](const std::string& text, const char* role) {
         auto* label = new WrapLabel(this);
         label->setProperty("role", role);
@@ -80,7 +86,8 @@ QString ExportSummaryView::text() const
 {
     QStringList out;
     for (const auto* label : findChildren<WrapLabel*>())
-        out << label->text();
+        if (label->isVisibleTo(this))
+            out << label->text();
     return out.join(u'\n');
 }
 

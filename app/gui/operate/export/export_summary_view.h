@@ -10,7 +10,9 @@ class QVBoxLayout;
 
 namespace halab::app {
 
-/// Shows the summary of an export at the top of its overview: what is lost, and the result of the trial.
+class VerdictView;
+
+/// Shows the summary of an export at the top of its overview: its verdict, and what it keeps or loses.
 class ExportSummaryView : public QFrame {
     Q_OBJECT
 
@@ -28,6 +30,7 @@ private:
     void setLines(const std::vector<exports::ExportSummaryLine>& lines);
 
     QVBoxLayout* m_column = nullptr;
+    VerdictView* m_verdict = nullptr;
 };
 
 } // namespace halab::app

@@ -1,11 +1,6 @@
 #include "gui/operate/export/export_trial.h"
 
 #include "export_trial/export_trial.h"
-#include "gui/kit/platform/async.h"
-#include "gui/kit/platform/engine_thread.h"
-#include "gui/kit/widgets/text/display_text.h"
-
-#include <QCoreApplication>
 
 #include <utility>
 
@@ -22,12 +17,7 @@ ExportTrial::ExportTrial(QWidget* parent)
     m_startTimer.setSingleShot(true);
     m_startTimer.setInterval(startDelay);
     connect(&m_startTimer, &QTimer::timeout, this, &ExportTrial::start);
-}
-
-ExportTrial::~ExportTrial()
-{
-    if (m_isActive)
-        *m_isActive = false;
+    connect(&m_runner, &AsyncDrillRunner::progressed, this, &ExportTrial::showProgress);
 }
 
 void ExportTrial::prepare(exports::ExportResult exported, bool waitsForStart)
@@ -41,48 +31,33 @@ void ExportTrial::prepare(exports::ExportResult exported, bool waitsForStart)
 void ExportTrial::cancel()
 {
     m_startTimer.stop();
-    if (const auto isActive = std::exchange(m_isActive, {}))
-        *isActive = false;
+    m_runner.cancel();
+    m_isRunning = false;
     hide();
 }
 
 void ExportTrial::start()
 {
-    if (m_isActive)
+    if (std::exchange(m_isRunning, true))
         return;
     m_startTimer.stop();
-    m_isActive = std::make_shared<std::atomic<bool>>(true);
-    setRange(0, int(m_export.trialPlan.promises.size()));
+    setRange(0, 1);
     setValue(0);
     show();
-    // The destructor clears the flag, so on the GUI thread a set flag proves that `this` is still valid.
-    auto reportProgress = [this, isActive = m_isActive, lastReported = std::size_t{0}](
-                              exports::ExportPromise promise, std::size_t done, std::size_t total) mutable {
-        if (*isActive && std::exchange(lastReported, done + 1) != done + 1)
-            callLater(QCoreApplication::instance(), [this, isActive, promise, done, total] {
-                if (!*isActive)
-                    return;
-                setValue(int(done));
-                Q_EMIT progressed(tr("Trying %1 of %2: %3")
-                                      .arg(done + 1)
-                                      .arg(total)
-                                      .arg(sanitizeText(exports::describePromise(promise))));
-            });
-        return isActive->load();
-    };
-    runAsyncInSteps(
-        [this, isActive = m_isActive, step = export_trial::beginExportTrial(m_export, std::move(reportProgress))] {
-            auto result = *isActive ? step() : std::nullopt;
-            if (!result)
-                return isActive->load();
-            callLater(QCoreApplication::instance(), [this, isActive, result = std::move(*result)] {
-                if (!*isActive)
-                    return;
-                cancel();
-                Q_EMIT finished(result);
-            });
-            return false;
-        });
+    m_runner.start(
+        [exported = m_export] { return export_trial::makeTrialInput(exported); }, optionsFor(export_trial::trialDepth));
+}
+
+void ExportTrial::showProgress(const DrillUpdate& update)
+{
+    if (update.isFinished) {
+        cancel();
+        return Q_EMIT finished(export_trial::withVerdict(m_export, makeVerdict(update.result)));
+    }
+    const drill::DrillReport& report = update.result.report;
+    setRange(0, int(report.runs));
+    setValue(int(report.runsDone));
+    Q_EMIT progressed(tr("Simulating failures: %1 of %2 runs").arg(report.runsDone).arg(report.runs));
 }
 
 } // namespace halab::app

@@ -1,15 +1,12 @@
 #pragma once
 
-// A progress bar that runs an export's trial in the background. The trial tests the exported files against their
-// promises in a simulation.
+// A progress bar that runs an export's trial in the background. The trial gives the exported files their verdict.
 
 #include "export/target.h"
+#include "gui/operate/verdict/async_drill_runner.h"
 
 #include <QProgressBar>
 #include <QTimer>
-
-#include <atomic>
-#include <memory>
 
 namespace halab::app {
 
@@ -18,7 +15,6 @@ class ExportTrial : public QProgressBar {
 
 public:
     explicit ExportTrial(QWidget* parent);
-    ~ExportTrial() override;
 
     /// Schedules a simulated test of `exported` and cancels the previous test. The test starts after a short delay, in
     /// case the settings change again. If `waitsForStart` is true, the test runs only when start() is called.
@@ -32,11 +28,12 @@ Q_SIGNALS:
     void finished(const halab::exports::ExportResult& result);
 
 private:
+    void showProgress(const DrillUpdate& update);
+
     exports::ExportResult m_export;
     QTimer m_startTimer;
-    /// A flag shared with the running simulated test of the export. Setting the flag to false cancels the test. nullptr
-    /// while no test is running.
-    std::shared_ptr<std::atomic<bool>> m_isActive;
+    AsyncDrillRunner m_runner{nullptr};
+    bool m_isRunning = false;
 };
 
 } // namespace halab::app

@@ -5,30 +5,16 @@
 #include "gui/kit/theme/theme.h"
 #include "gui/kit/widgets/text/display_text.h"
 #include "gui/kit/widgets/wrap_label.h"
+#include "gui/operate/verdict/verdict_rows.h"
 
 #include <QAbstractTextDocumentLayout>
 #include <QCoreApplication>
-#include <QGridLayout>
 #include <QTextEdit>
 #include <QVBoxLayout>
 
 namespace halab::app {
 
 namespace {
-
-const char* roleOfOutcome(pairing::PageOutcome outcome)
-{
-    switch (outcome) {
-    case pairing::PageOutcome::OnePage:
-        return "ok";
-    case pairing::PageOutcome::NoPage:
-        return "error";
-    case pairing::PageOutcome::NotTried:
-        return "muted";
-    default:
-        return "pending";
-    }
-}
 
 class PairSummaryView : public QWidget {
     Q_DECLARE_TR_FUNCTIONS(PairSummaryView)
@@ -41,8 +27,8 @@ public:
         setObjectName(QStringLiteral("pairSummary"));
         m_column->setContentsMargins(0, 0, 0, 0);
         addSection(tr("Warnings"), result.warnings, "pending");
-        if (!result.failures.empty())
-            addFailures(result.failures);
+        if (!result.verdict.rows.empty())
+            addVerdict(result);
         addSection(tr("Not certain"), result.assumptions, "muted");
         addSection(tr("Still single"), result.stillSingle, "");
         addSection(tr("Notes"), result.notes, "");
@@ -83,21 +69,18 @@ private:
             m_column->addWidget(makeLabel(sanitizeLine(item), role));
     }
 
-    void addFailures(const std::vector<pairing::FailureComparison>& failures)
+    void addVerdict(const pairing::PairResult& result)
     {
         addHeading(tr("Tried in a simulation"));
-        auto* table = new QGridLayout;
-        for (int column = 0; const QString& title : {tr("If this fails"), tr("Today"), tr("As a pair")}) {
-            table->setColumnStretch(column, column == 0 ? 2 : 1);
-            table->addWidget(makeLabel(title, "muted"), 0, column++);
-        }
-        for (int row = 0; const pairing::FailureComparison& failure : failures) {
-            table->addWidget(makeLabel(sanitizeLine(failure.failure), ""), ++row, 0);
-            for (int column = 0; const pairing::PageOutcome outcome : {failure.before, failure.after})
-                table->addWidget(
-                    makeLabel(sanitizeLine(describeOutcome(outcome)), roleOfOutcome(outcome)), row, ++column);
-        }
-        m_column->addLayout(table);
+        WrapLabel* sentence = makeLabel(sanitizeLine(result.verdict.sentence), "");
+        sentence->setProperty("role", roleOfTone(result.verdict.tone));
+        m_column->addWidget(sentence);
+        for (const std::string& weakSpot : describeWeakSpots(result))
+            m_column->addWidget(makeLabel(sanitizeLine(weakSpot), ""));
+        auto* rows = new VerdictRows(this);
+        m_column->addWidget(rows);
+        rows->setRows(result.verdict, &result.verdictToday);
+        m_column->addWidget(makeLabel(sanitizeLine(result.verdict.scope), "muted"));
     }
 
     /// A label would add invisible characters to what the user copies.

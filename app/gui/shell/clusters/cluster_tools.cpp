@@ -95,7 +95,6 @@ void ClusterTools::connectBars()
         m_commandBar->setHistory(m_editing->undoText(), m_editing->redoText());
         m_panel->setRunsFaster(m_editing->state().runsFaster);
     });
-    connect(m_panel, &ClusterPanel::findingsCounted, m_verdictBar, &VerdictBar::setFindingCounts);
     connect(m_verdictBar, &VerdictBar::detailsRequested, m_sidePanel, &SidePanel::showOverview);
 }
 

@@ -3,7 +3,7 @@
 #include "common/plain_text.h"
 #include "gui/kit/theme/theme.h"
 #include "gui/kit/widgets/text/display_text.h"
-#include "gui/kit/widgets/wrap_label.h"
+#include "gui/kit/widgets/text/elided_label.h"
 #include "gui/operate/cluster/design_menu.h"
 
 #include <QHBoxLayout>
@@ -67,56 +67,23 @@ void DesignCommandBar::setRoom(int width)
 
 VerdictBar::VerdictBar(QWidget* parent)
     : QFrame(parent)
-    , m_text(new WrapLabel(this))
-    , m_weakSpots(makeBarButton(
-          this, "weakSpots", tr("Weak spots"), tr("Mark each part whose failure loses or delays an alert")))
+    , m_text(new ElidedLabel(this))
 {
     setObjectName(QStringLiteral("canvasBar"));
     m_text->setObjectName(QStringLiteral("verdict"));
-    m_weakSpots->setCheckable(true);
-    m_weakSpots->setProperty("kind", "toggle");
-    auto* drill = makeBarButton(
-        this, "drill", tr("Drill…"), tr("Try each failure, and find the one that loses an alert (Ctrl+D)"));
-    auto* details = makeBarButton(this, "verdictDetails", tr("Findings"), tr("Show the findings beside the picture"));
+    auto* details = makeBarButton(this, "verdictDetails", tr("Verdict"), tr("Show the verdict beside the picture"));
     auto* row = new QHBoxLayout(this);
     row->setContentsMargins(14, 4, 12, 6);
     row->setSpacing(6);
     row->addWidget(m_text, 1);
-    for (auto* button : {details, m_weakSpots, drill})
-        row->addWidget(button);
-    connect(m_weakSpots, &QToolButton::toggled, this, &VerdictBar::updateText);
-    connect(m_weakSpots, &QToolButton::clicked, this, [this](bool isOn) {
-        if (isOn)
-            Q_EMIT detailsRequested();
-    });
-    connect(drill, &QToolButton::clicked, this, &VerdictBar::drillRequested);
+    row->addWidget(details);
     connect(details, &QToolButton::clicked, this, &VerdictBar::detailsRequested);
 }
 
-void VerdictBar::setFindingCounts(int errors, int warnings)
+void VerdictBar::setSentence(const QString& text, const QString& role)
 {
-    m_errors = errors;
-    m_warnings = warnings;
-    updateText();
-}
-
-void VerdictBar::setSearchVerdict(const QString& text, const char* role)
-{
-    m_searchVerdict = text;
-    m_searchRole = QString::fromLatin1(role);
-    updateText();
-}
-
-void VerdictBar::updateText()
-{
-    const bool isSearching = m_weakSpots->isChecked();
-    const QString counts =
-        m_errors < 0 ? tr("Not checked yet.") : tr("Errors: %1. Warnings: %2.").arg(m_errors).arg(m_warnings);
-    m_text->setText(isSearching ? m_searchVerdict : counts + u' ' + tr("“Weak spots” tries each failure."));
-    setLook(m_text, "role",
-        isSearching        ? m_searchRole
-            : m_errors > 0 ? QStringLiteral("error")
-                           : QStringLiteral("muted"));
+    m_text->setText(text);
+    setLook(m_text, "role", role);
 }
 
 } // namespace halab::app

@@ -8,7 +8,7 @@ class QToolButton;
 
 namespace halab::app {
 
-class WrapLabel;
+class ElidedLabel;
 
 /// Undo, Redo, Fire an alert, Save and Export.
 class DesignCommandBar : public QWidget {
@@ -31,29 +31,20 @@ private:
     QToolButton *m_undo, *m_redo, *m_fire, *m_save, *m_export;
 };
 
-/// Says in one sentence what the findings and the search for weak spots show.
+/// Has the verdict's sentence, which thus stays in view while the side panel shows a form.
 class VerdictBar : public QFrame {
     Q_OBJECT
 public:
     explicit VerdictBar(QWidget* parent);
 
-    /// `errors` is -1 before the first check.
-    void setFindingCounts(int errors, int warnings);
-    /// Shows the heading of the search while its button is checked. `role` is the text's style.
-    void setSearchVerdict(const QString& text, const char* role);
-    QToolButton* weakSpotsButton() const { return m_weakSpots; }
+    /// `role` is the text's style.
+    void setSentence(const QString& text, const QString& role);
 
 Q_SIGNALS:
-    void drillRequested();
     void detailsRequested();
 
 private:
-    void updateText();
-
-    WrapLabel* m_text;
-    QToolButton* m_weakSpots;
-    int m_errors = -1, m_warnings = 0;
-    QString m_searchVerdict, m_searchRole;
+    ElidedLabel* m_text;
 };
 
 } // namespace halab::app

@@ -8,12 +8,11 @@
 #include "gui/operate/cluster/cluster_panel.h"
 #include "gui/operate/cluster/finding_highlights.h"
 #include "gui/operate/cluster/node_changes.h"
-#include "gui/operate/drill/async_drill_runner.h"
 #include "gui/operate/drill/drill_page.h"
 #include "gui/operate/watching/watch_page.h"
 #include "gui/session/lab_controller.h"
 #include "gui/shell/clusters/cluster_tools.h"
-#include "gui/shell/clusters/weak_spot_finder.h"
+#include "gui/shell/clusters/live_verdict.h"
 #include "gui/shell/lab_page.h"
 #include "gui/shell/opening/run_files.h"
 #include "gui/shell/opening/temporary_lab_folder.h"
@@ -34,9 +33,8 @@ LabDrill::LabDrill(LabController& controller, WindowPages& pages, RunFiles& runs
     , m_controller(controller)
     , m_pages(pages)
     , m_runs(runs)
-    , m_weakSpots(new WeakSpotFinder(controller, *pages.lab(), *this))
+    , m_liveVerdict(new LiveVerdict(controller, *pages.lab(), *this))
 {
-    connect(pages.lab(), &LabPage::drillRequested, this, &LabDrill::show);
     connect(pages.lab()->guide(), &GuidePanel::watchTrialRequested, this, &LabDrill::watchTrial);
 }
 
@@ -106,32 +104,39 @@ void LabDrill::show()
         return;
     const auto* tools = m_pages.lab()->cluster();
     const auto title = m_pages.lab()->header()->title()->text();
-    fetchInput([this, title, isCluster = tools->isCluster()](Result<rootcause::DrillInput> input) {
+    fetchInput([this, title, isCluster = tools->isCluster()](const DrillInputMaker& makeInput) {
         if (m_pages.isInLab())
-            open(title, std::move(input), isCluster); // a fix must not solve an exercise for the student
+            open(title, makeInput(), isCluster); // a fix must not solve an exercise for the student
     });
 }
 
-void LabDrill::fetchInput(const std::function<void(Result<rootcause::DrillInput>)>& done)
+void LabDrill::showResult(const DrillUpdate& result)
+{
+    open(m_pages.lab()->header()->title()->text(), *result.input, true, &result);
+}
+
+void LabDrill::fetchInput(const std::function<void(DrillInputMaker)>& done)
 {
     const auto* tools = m_pages.lab()->cluster();
     const auto& start = tools->panel()->start();
     // so that findings refer to lines in the user's files
     if (tools->isCluster() && start.files && !start.files->isLab() && !tools->isChanged())
-        return done(rootcause::makeDrillInput(start.files->input()));
+        return done([source = start.files->input()] { return rootcause::makeDrillInput(source); });
     const auto notes = tools->isCluster() ? convert::textsOf(start.lab.notes) : std::vector<std::string>();
     m_controller.fetchLabFiles(this, [notes, done](const std::map<std::string, std::string>& files) {
-        auto input = rootcause::loadLabDrillInput(files);
-        if (input)
-            for (const std::string& note : notes)
-                input->cluster.notes.push_back(note);
-        done(std::move(input));
+        done([notes, files] {
+            auto input = rootcause::loadLabDrillInput(files);
+            if (input)
+                input->cluster.notes.insert(input->cluster.notes.end(), notes.begin(), notes.end());
+            return input;
+        });
     });
 }
 
 void LabDrill::showCopy(const QString& title, const rootcause::DrillInput& input) { open(title, input, false); }
 
-void LabDrill::open(const QString& title, Result<rootcause::DrillInput> input, bool canApplyFixes)
+void LabDrill::open(
+    const QString& title, Result<rootcause::DrillInput> input, bool canApplyFixes, const DrillUpdate* known)
 {
     if (!input)
         return showMessageBox(
@@ -141,8 +146,8 @@ void LabDrill::open(const QString& title, Result<rootcause::DrillInput> input, b
                                           "faults, alerts and silences that you made in the window are left out.")
                                            .toStdString());
     const auto applyToLab = [this](const auto& before, const auto& after) { return applyFix(before, after); };
-    page()->begin(
-        title, std::move(*input), canApplyFixes ? DrillPage::ClusterUpdater(applyToLab) : DrillPage::ClusterUpdater());
+    page()->begin(title, std::move(*input),
+        canApplyFixes ? DrillPage::ClusterUpdater(applyToLab) : DrillPage::ClusterUpdater(), known);
     m_pages.showOverlay(m_page);
 }
 

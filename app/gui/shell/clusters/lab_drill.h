@@ -1,6 +1,7 @@
 #pragma once
 
 #include "drill/report.h"
+#include "gui/operate/verdict/async_drill_runner.h"
 #include "lab/live/drill_recording.h"
 #include "rootcause/deployment_drill.h"
 #include "rootcause/drill_input.h"
@@ -11,12 +12,11 @@
 
 namespace halab::app {
 
-class AsyncDrillRunner;
 class DrillPage;
 class LabController;
+class LiveVerdict;
 class RunFiles;
 class TemporaryLabFolder;
-class WeakSpotFinder;
 class WindowPages;
 
 /// Opens the drill page, which tests the displayed cluster against simulated failures. The cluster may be an exercise,
@@ -28,15 +28,18 @@ public:
     LabDrill(LabController& controller, WindowPages& pages, RunFiles& runs);
 
     void show();
+    /// Opens the drill page with the finished drill of the side panel.
+    void showResult(const DrillUpdate& result);
     /// Opens the drill for a copy of a live cluster.
     void showCopy(const QString& title, const rootcause::DrillInput& input);
     DrillPage* page(); ///< Returns the drill page, creating it on first use.
     /// Returns true if the drill page, or the recording of one of its findings, is on screen.
     bool isShown() const;
-    WeakSpotFinder& weakSpots() const { return *m_weakSpots; }
+    LiveVerdict& liveVerdict() const { return *m_liveVerdict; }
 
-    /// Calls `done` with the open lab as a drill's input, without the short intervals of its timing.
-    void fetchInput(const std::function<void(Result<rootcause::DrillInput>)>& done);
+    /// Calls `done` with a function that makes the open lab a drill's input, without the short intervals of its timing.
+    /// That function is slow, and may run on any thread.
+    void fetchInput(const std::function<void(DrillInputMaker)>& done);
     /// Applies the file and flag changes between `before` and `after` to the running lab. Returns false if no lab is
     /// open or the nodes differ in structure, because a running node cannot gain a file, volume or machine.
     bool applyFix(const drill::DrillCluster& before, const drill::DrillCluster& after);
@@ -48,7 +51,8 @@ Q_SIGNALS:
     void linkRequested(); ///< The user wants a link to the selected finding.
 
 private:
-    void open(const QString& title, Result<rootcause::DrillInput> input, bool canApplyFixes);
+    void open(const QString& title, Result<rootcause::DrillInput> input, bool canApplyFixes,
+        const DrillUpdate* known = nullptr);
     void openFindingRecording(const QByteArray& recording, const drill::DrillFinding& finding,
         const std::optional<rootcause::RootCause>& cause);
 
@@ -58,7 +62,7 @@ private:
     LabController& m_controller;
     WindowPages& m_pages;
     RunFiles& m_runs;
-    WeakSpotFinder* m_weakSpots;
+    LiveVerdict* m_liveVerdict;
     DrillPage* m_page = nullptr;
     AsyncDrillRunner* m_trialRecorder = nullptr;
     /// The temporary folder with the recording of the drill run that the user is viewing.

@@ -122,8 +122,8 @@ QWidget* SidePanel::makeDetailPage()
     m_title->setObjectName(QStringLiteral("sideTitle"));
     m_title->setFont(Theme::font(1.2, QFont::DemiBold));
     auto* close = makePanelButton(page, "closeSide", QStringLiteral("×"));
-    close->setAccessibleName(tr("Back to the findings"));
-    close->setToolTip(tr("Back to the findings"));
+    close->setAccessibleName(tr("Back to the verdict"));
+    close->setToolTip(tr("Back to the verdict"));
     connect(close, &QToolButton::clicked, &m_panes, &RunPanes::closeNodePanel);
     auto* titleRow = new QHBoxLayout;
     titleRow->addWidget(m_title, 1);
@@ -322,7 +322,7 @@ void SidePanel::chooseInspectorPage(const QString& tab)
     showTab();
 }
 
-/// Returns to the findings on Esc, unless a text field has the focus.
+/// Returns to the verdict on Esc, unless a text field has the focus.
 void SidePanel::keyPressEvent(QKeyEvent* event)
 {
     const auto* focus = focusWidget();

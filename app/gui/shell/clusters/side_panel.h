@@ -1,7 +1,7 @@
 #pragma once
 
 // The pane beside the picture of a user's own cluster. It shows the settings, state and files of what is selected, and
-// otherwise the overview with the findings.
+// otherwise the overview with the verdict.
 
 #include "cluster/design/forms/design_form.h"
 

@@ -13,9 +13,9 @@
 #include "gui/session/lab_controller.h"
 #include "gui/shell/clusters/cluster_editing.h"
 #include "gui/shell/clusters/cluster_tools.h"
-#include "gui/shell/clusters/design_bars.h"
 #include "gui/shell/clusters/lab_drill.h"
 #include "gui/shell/clusters/lab_export.h"
+#include "gui/shell/clusters/live_verdict.h"
 #include "gui/shell/clusters/running_clusters.h"
 #include "gui/shell/course_day.h"
 #include "gui/shell/explainer.h"
@@ -160,10 +160,11 @@ void MainMenu::fillLabMenu(QMenu& menu)
     m_exerciseActions << solve << next;
     m_clusterActions << menu.addAction(tr("&Fire an alert…"), platformKeys(Qt::CTRL | Qt::SHIFT | Qt::Key_F), this,
         onlyInLab([](LabPage& lab) { lab.cluster()->setFirePanelVisible(true); }));
-    auto* toggle = m_pages.lab()->cluster()->verdictBar()->weakSpotsButton();
-    auto* weakSpots = menu.addAction(tr("Weak spots"), toggle, &QToolButton::setChecked);
-    weakSpots->setCheckable(true);
-    connect(toggle, &QToolButton::toggled, weakSpots, &QAction::setChecked);
+    auto* liveVerdict = &m_window.drill().liveVerdict();
+    auto* follow = menu.addAction(tr("Simulate failures after each edit"), liveVerdict, &LiveVerdict::setAutomatic);
+    follow->setCheckable(true);
+    follow->setChecked(liveVerdict->isAutomatic());
+    connect(liveVerdict, &LiveVerdict::automaticChanged, follow, &QAction::setChecked);
     auto* undo = menu.addAction(tr("Undo"), QKeySequence(Qt::CTRL | Qt::Key_Z), this,
         onlyInLab([](LabPage& lab) { lab.cluster()->editing().stepHistory(-1); }));
     auto* redo = menu.addAction(tr("Redo"), QKeySequence(Qt::CTRL | Qt::SHIFT | Qt::Key_Z), this,
@@ -173,7 +174,7 @@ void MainMenu::fillLabMenu(QMenu& menu)
         undo->setText(sanitizeLabel(undoLabel(editing->undoText())));
         redo->setText(sanitizeLabel(redoLabel(editing->redoText())));
     });
-    m_clusterActions << weakSpots << undo << redo;
+    m_clusterActions << follow << undo << redo;
 }
 
 void MainMenu::fillViewMenu(QMenu& menu)

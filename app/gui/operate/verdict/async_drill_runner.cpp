@@ -1,13 +1,15 @@
-#include "gui/operate/drill/async_drill_runner.h"
+#include "gui/operate/verdict/async_drill_runner.h"
 
 #include "gui/kit/platform/async.h"
 #include "gui/kit/platform/capabilities.h"
 #include "gui/kit/platform/engine_thread.h"
 #include "gui/kit/widgets/text/display_text.h"
+#include "rootcause/judge.h"
 
 #include <QCoreApplication>
 #include <QElapsedTimer>
 
+#include <optional>
 #include <utility>
 
 namespace halab::app {
@@ -57,33 +59,54 @@ void AsyncDrillRunner::stop()
         m_drillToken->isStopRequested = true;
 }
 
-void AsyncDrillRunner::start(const rootcause::DrillInput& input, const drill::DrillOptions& options)
+void AsyncDrillRunner::start(DrillInputMaker makeInput, const drill::DrillOptions& options)
 {
-    cancel();
-    const auto drill = std::make_shared<rootcause::DeploymentDrill>(input, options);
-    const auto postUpdate = [this, drill, token = m_drillToken, sinceLastUpdate = std::make_shared<QElapsedTimer>()](
-                                bool isFinished) {
-        if (!token->isActive ||
-            (!isFinished && sinceLastUpdate->isValid() && sinceLastUpdate->elapsed() < updateIntervalMs))
-            return;
-        sinceLastUpdate->start();
-        DrillUpdate update{.result = drill->result(),
-            .scenario = drill->scenario(),
-            .isExplaining = drill->isAnalyzing(),
-            .isFinished = isFinished};
-        callLater(QCoreApplication::instance(), [this, token, update = std::move(update)] {
-            if (token->isActive)
-                Q_EMIT progressed(update);
-        });
+    struct Job {
+        std::shared_ptr<const rootcause::DrillInput> input;
+        std::optional<rootcause::DeploymentDrill> drill;
+        QElapsedTimer sinceLastUpdate;
     };
-    runAsyncInSteps([drill, postUpdate, token = m_drillToken, isTimeSliced = m_isTimeSliced] {
+    cancel();
+    const auto job = std::make_shared<Job>();
+    const auto post = [this, token = m_drillToken](DrillUpdate update) {
+        if (token->isActive)
+            callLater(QCoreApplication::instance(), [this, token, update = std::move(update)] {
+                if (token->isActive)
+                    Q_EMIT progressed(update);
+            });
+    };
+    const auto postProgress = [job, post, token = m_drillToken](bool isFinished) {
+        if (!token->isActive ||
+            (!isFinished && job->sinceLastUpdate.isValid() && job->sinceLastUpdate.elapsed() < updateIntervalMs))
+            return;
+        job->sinceLastUpdate.start();
+        post({.result = job->drill->result(),
+            .scenario = job->drill->scenario(),
+            .input = job->input,
+            .isExplaining = job->drill->isAnalyzing(),
+            .isFinished = isFinished});
+    };
+    runAsyncInSteps([job, post, postProgress, options, makeInput = std::move(makeInput), token = m_drillToken,
+                        isTimeSliced = m_isTimeSliced] {
+        if (!token->isActive)
+            return false;
+        if (!job->drill) {
+            auto input = makeInput();
+            if (!input) {
+                post({.result = rootcause::resultOfError(input.error()), .isFinished = true});
+                return false;
+            }
+            job->input = std::make_shared<const rootcause::DrillInput>(*input);
+            job->drill.emplace(std::move(*input), options);
+            return true;
+        }
         const auto isCancelled = [&] { return !token->isActive || token->isStopRequested; };
         bool isFinished = true;
         if (isTimeSliced && !isCancelled())
-            isFinished = runTimeSlice([&] { return drill->advance(); });
-        else if (token->isActive)
-            drill->finish([&] { postUpdate(false); }, isCancelled);
-        postUpdate(isFinished);
+            isFinished = runTimeSlice([&] { return job->drill->advance(); });
+        else
+            job->drill->finish([&] { postProgress(false); }, isCancelled);
+        postProgress(isFinished);
         return !isFinished;
     });
 }

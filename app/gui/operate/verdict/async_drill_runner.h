@@ -9,6 +9,7 @@
 #include <QObject>
 
 #include <atomic>
+#include <functional>
 #include <memory>
 
 namespace halab::app {
@@ -17,10 +18,13 @@ namespace halab::app {
 struct DrillUpdate {
     rootcause::DeploymentDrillResult result = {};
     std::shared_ptr<const drill::Scenario> scenario = {};
+    std::shared_ptr<const rootcause::DrillInput> input = {}; ///< nullptr if it could not be made.
     /// True while the drill searches for the causes of its findings.
     bool isExplaining = false;
     bool isFinished = false; ///< this is the drill's last update
 };
+
+using DrillInputMaker = std::function<Result<rootcause::DrillInput>()>;
 
 class AsyncDrillRunner : public QObject {
     Q_OBJECT
@@ -33,8 +37,9 @@ public:
     /// available.
     void useOneThread() { m_isTimeSliced = true; }
 
-    /// Starts a drill, and cancels any previous drill or recording.
-    void start(const rootcause::DrillInput& input, const drill::DrillOptions& options);
+    /// Starts a drill, and cancels any previous drill or recording. `makeInput` is called in the background. If it
+    /// fails, the only update has its error as the headline.
+    void start(DrillInputMaker makeInput, const drill::DrillOptions& options);
     /// Stops the drill early. A final update with the partial results still follows.
     void stop();
     /// Records the run that `begin` starts in the background, then emits recorded() or recordingFailed(). A later
