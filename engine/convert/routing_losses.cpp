@@ -6,6 +6,8 @@
 
 namespace halab::convert {
 
+using exports::AlertRouting, exports::RoutedAlert, exports::RoutedRule, exports::RouteRow;
+
 namespace {
 
 /// Translates names from before an edit. If exactly one has gone and one is new, it has been renamed.
@@ -26,7 +28,7 @@ private:
     std::vector<std::string> m_gone, m_added;
 };
 
-std::set<std::string> listRoutedJobs(const DesignRouting& routing)
+std::set<std::string> listRoutedJobs(const AlertRouting& routing)
 {
     std::set<std::string> out;
     for (const deploy::TargetClass& targets : routing.targets)
@@ -34,7 +36,7 @@ std::set<std::string> listRoutedJobs(const DesignRouting& routing)
     return out;
 }
 
-std::set<std::string> listOwnRules(const DesignRouting& routing)
+std::set<std::string> listOwnRules(const AlertRouting& routing)
 {
     std::set<std::string> out;
     for (const RoutedRule& rule : routing.rules)
@@ -45,7 +47,7 @@ std::set<std::string> listOwnRules(const DesignRouting& routing)
 
 /// Returns, for each class of targets in `before`, the classes in which its targets are in `after`. If none of its
 /// addresses is left, these are the classes of the job's new addresses.
-std::vector<std::set<std::size_t>> followTargets(const DesignRouting& before, const DesignRouting& after)
+std::vector<std::set<std::size_t>> followTargets(const AlertRouting& before, const AlertRouting& after)
 {
     const Renaming renamed(listRoutedJobs(before), listRoutedJobs(after));
     const auto addressesOf = [](const deploy::TargetClass& targets) {
@@ -76,7 +78,7 @@ std::vector<std::set<std::size_t>> followTargets(const DesignRouting& before, co
 
 /// Returns the receivers of the rule's alerts for one class of targets, or for all if `targets` is std::nullopt.
 std::set<std::string> receiversOfRule(
-    const DesignRouting& routing, const RoutedRule& rule, std::optional<std::size_t> targets)
+    const AlertRouting& routing, const RoutedRule& rule, std::optional<std::size_t> targets)
 {
     std::set<std::string> out;
     for (const RoutedAlert& alert : rule.alerts)
@@ -87,7 +89,7 @@ std::set<std::string> receiversOfRule(
 
 } // namespace
 
-std::vector<RoutingLoss> findRoutingLosses(const DesignRouting& before, const DesignRouting& after)
+std::vector<RoutingLoss> findRoutingLosses(const AlertRouting& before, const AlertRouting& after)
 {
     const Renaming renamedRule(listOwnRules(before), listOwnRules(after)),
         renamedReceiver(before.receivers, after.receivers);

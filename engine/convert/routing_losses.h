@@ -11,7 +11,7 @@
 
 namespace halab::convert {
 
-/// Some alerts of a DesignRouting: the indices into RoutedRule::alerts, by the index of their rule.
+/// Some alerts of a AlertRouting: the indices into RoutedRule::alerts, by the index of their rule.
 using AlertSelection = std::map<std::size_t, std::set<std::size_t>>;
 
 struct RoutingLoss {
@@ -24,6 +24,6 @@ struct RoutingLoss {
 
 /// Returns the losses, the unexpected ones first. An alert is not lost if its rule or its target has been removed. One
 /// rule, one job and one receiver may have been renamed.
-std::vector<RoutingLoss> findRoutingLosses(const DesignRouting& before, const DesignRouting& after);
+std::vector<RoutingLoss> findRoutingLosses(const exports::AlertRouting& before, const exports::AlertRouting& after);
 
 } // namespace halab::convert

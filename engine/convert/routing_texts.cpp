@@ -2,20 +2,29 @@
 
 #include "base/i18n.h"
 #include "base/text.h"
+#include "lint/server_facts.h"
 
 #include <algorithm>
 
 namespace halab::convert {
 
+using exports::AlertRouting, exports::RoutedAlert, exports::RoutedRule, exports::RouteRow;
+
 namespace {
 
-std::string joinFirstNames(std::vector<std::string> names, std::size_t namesMax, const char* separator = ", ")
+std::string joinFirstNames(std::vector<std::string> names, std::size_t namesMax)
 {
     const std::size_t count = names.size();
     names.resize(std::min(count, namesMax));
     return count <= namesMax
-        ? joined(names, separator)
-        : formatText(I18n::tr("%1 and %2 more"), {joined(names, separator), std::to_string(count - namesMax)});
+        ? joined(names)
+        : formatText(I18n::tr("%1 and %2 more"), {joined(names), std::to_string(count - namesMax)});
+}
+
+/// Like joinFirstNames(), but a complete list ends with "and".
+std::string enumerateNames(const std::vector<std::string>& names, std::size_t namesMax)
+{
+    return names.size() <= namesMax ? lint::joinWithAnd(names) : joinFirstNames(names, namesMax);
 }
 
 std::string describeRouteMatcher(const model::Matcher& matcher)
@@ -26,28 +35,83 @@ std::string describeRouteMatcher(const model::Matcher& matcher)
     return matcher.value().empty() ? matcher.toString() : formatText(pattern, {matcher.name(), matcher.value()});
 }
 
-/// Names the selected alerts of one rule that have this value of RoutedAlert::isLikely. Empty if there are none.
-std::string describeRuleAlerts(
-    const DesignRouting& routing, const RoutedRule& rule, const std::set<std::size_t>& selected, bool isLikely)
+/// Returns a text such as "the job node" for the selected alerts of one rule that have this value of
+/// RoutedAlert::isLikely. Returns an empty string if there are none.
+std::string describeAlertJobs(
+    const AlertRouting& routing, const RoutedRule& rule, const std::set<std::size_t>& selected, bool isLikely)
 {
     constexpr std::size_t jobsMax = 4;
     std::set<std::string> jobs, otherJobs;
-    for (std::size_t i = 0; i < rule.alerts.size(); ++i)
-        if (const RoutedAlert& alert = rule.alerts[i]; alert.isLikely == isLikely)
-            (selected.contains(i) ? jobs : otherJobs).insert(alert.targets ? routing.targets[*alert.targets].job : "");
+    for (std::size_t i = 0; i < rule.alerts.size(); ++i) {
+        const RoutedAlert& alert = rule.alerts[i];
+        if (!selected.contains(i))
+            otherJobs.insert(routing.jobOf(alert));
+        else if (alert.isLikely == isLikely)
+            jobs.insert(routing.jobOf(alert));
+    }
     if (jobs.empty())
         return {};
-    if (jobs.contains("") || (isLikely && otherJobs.empty()))
-        return rule.name;
+    const bool hasAlertWithoutJob = jobs.erase("") > 0;
+    if (jobs.empty())
+        return I18n::tr("no particular job");
     std::vector<std::string> names;
-    names.reserve(jobs.size());
+    names.reserve(jobs.size() + 1);
     for (const std::string& job : jobs)
         names.push_back(otherJobs.contains(job) ? formatText(I18n::tr("%1 (some targets)"), {job}) : job);
-    return formatText(I18n::tr("%1 of %2", "an alert of a job"), {rule.name, joinFirstNames(names, jobsMax, " / ")});
+    if (hasAlertWithoutJob)
+        names.push_back(I18n::tr("no particular job"));
+    return formatText(
+        jobs.size() == 1 ? I18n::tr("the job %1") : I18n::tr("the jobs %1"), {enumerateNames(names, jobsMax)});
+}
+
+/// The names of rules, grouped by a text that names their jobs.
+class RulesByJobs {
+public:
+    void add(const std::string& jobs, const std::string& rule)
+    {
+        if (jobs.empty())
+            return;
+        const auto [entry, isNew] = m_indexByJobs.try_emplace(jobs, m_groups.size());
+        if (isNew)
+            m_groups.emplace_back(jobs, std::vector<std::string>());
+        m_groups[entry->second].second.push_back(rule);
+    }
+
+    /// Appends one text for each group, and names up to `namesMax` rules in all. `pattern` takes the rules and the
+    /// jobs.
+    void describe(const std::string& pattern, std::size_t namesMax, std::vector<std::string>& out) const
+    {
+        std::size_t omitted = 0;
+        for (const auto& [jobs, rules] : m_groups) {
+            if (namesMax == 0)
+                omitted += rules.size();
+            else
+                out.push_back(formatText(pattern, {enumerateNames(rules, namesMax), jobs}));
+            namesMax -= std::min(namesMax, rules.size());
+        }
+        if (omitted > 0)
+            out.push_back(I18n::tr("%n more rule|%n more rules", nullptr, int(omitted)));
+    }
+
+private:
+    std::vector<std::pair<std::string, std::vector<std::string>>> m_groups;
+    std::map<std::string, std::size_t> m_indexByJobs;
+};
+
+/// Returns the jobs for which the table says "perhaps", and whose form could end that.
+std::set<std::string> findGuessedJobs(const AlertRouting& routing)
+{
+    std::set<std::string> out;
+    for (const RoutedRule& rule : routing.rules)
+        if (rule.isExact && routing.doReceiversDiffer(rule))
+            for (const RoutedAlert& alert : rule.alerts)
+                if (!alert.isLikely && routing.jobsWithoutExporter.contains(routing.jobOf(alert)))
+                    out.insert(routing.jobOf(alert));
+    return out;
 }
 
 /// Returns the user's rules whose alerts lack a label of their targets that a route asks for, by that label.
-std::map<std::string, std::set<std::string>> findDroppedLabels(const DesignRouting& routing)
+std::map<std::string, std::set<std::string>> findDroppedLabels(const AlertRouting& routing)
 {
     std::set<std::pair<std::string_view, std::string_view>> wanted;
     for (const RouteRow& row : routing.rows)
@@ -60,7 +124,7 @@ std::map<std::string, std::set<std::string>> findDroppedLabels(const DesignRouti
             if (rule.isAdded || !alert.targets || !alert.isLikely)
                 continue;
             for (const auto& label : routing.targets[*alert.targets].labels)
-                if (wanted.contains(label) && !alert.labels.has(label.first))
+                if (wanted.contains(label) && !alert.delivery.alerts.begin()->has(label.first))
                     out[std::string(label.first)].insert(rule.name);
         }
     return out;
@@ -72,7 +136,9 @@ std::string describeRouteCondition(const RouteRow& row)
 {
     if (!row.matchers.empty())
         return joined(row.matchers, ", ", describeRouteMatcher);
-    return row.number.empty() ? I18n::tr("all that come this far") : I18n::tr("all alerts");
+    if (!row.number.empty())
+        return I18n::tr("all alerts");
+    return row.missesContinuedAlerts ? I18n::tr("Default route, if no other matches") : I18n::tr("Default route");
 }
 
 std::string describeRouteObstacle(const RouteRow& row)
@@ -92,7 +158,7 @@ std::string describeRouteObstacle(const RouteRow& row)
     return {};
 }
 
-std::vector<AlertSelection> listArrivals(const DesignRouting& routing)
+std::vector<AlertSelection> listArrivals(const AlertRouting& routing)
 {
     std::vector<AlertSelection> out(routing.rows.size());
     for (std::size_t i = 0; i < routing.rules.size(); ++i)
@@ -103,46 +169,55 @@ std::vector<AlertSelection> listArrivals(const DesignRouting& routing)
     return out;
 }
 
-AlertSelection listUndeliveredAlerts(const DesignRouting& routing)
+AlertSelection listUndeliveredAlerts(const AlertRouting& routing)
 {
     AlertSelection out;
     for (std::size_t i = 0; i < routing.rules.size(); ++i)
         for (std::size_t k = 0; k < routing.rules[i].alerts.size(); ++k)
-            if (routing.receiversOf(routing.rules[i].alerts[k]).empty())
+            if (const RoutedAlert& alert = routing.rules[i].alerts[k];
+                routing.receiversOf(alert).empty() && (alert.delivery.areRoutesKnown || routing.rows.empty()))
                 out[i].insert(k);
     return out;
 }
 
-std::string describeAlerts(const DesignRouting& routing, const AlertSelection& alerts, std::size_t namesMax)
+std::string describeAlerts(const AlertRouting& routing, const AlertSelection& alerts, std::size_t namesMax)
 {
-    std::vector<std::string> likely, possible, added;
+    std::vector<std::string> whole, added;
+    RulesByJobs likely, possible;
     for (const auto& [index, selected] : alerts) {
         const RoutedRule& rule = routing.rules[index];
-        const std::string name = rule.isAdded || selected.size() == rule.alerts.size()
-            ? rule.name
-            : describeRuleAlerts(routing, rule, selected, true);
-        if (name.empty())
-            possible.push_back(describeRuleAlerts(routing, rule, selected, false));
-        else
-            (rule.isAdded ? added : likely).push_back(name);
+        if (rule.isAdded) {
+            added.push_back(rule.name);
+        } else if (selected.size() < rule.alerts.size()) {
+            likely.add(describeAlertJobs(routing, rule, selected, true), rule.name);
+            possible.add(describeAlertJobs(routing, rule, selected, false), rule.name);
+        } else if (routing.doReceiversDiffer(rule)) {
+            likely.add(I18n::tr("all jobs"), rule.name);
+        } else {
+            whole.push_back(rule.name);
+        }
     }
-    std::vector parts{joinFirstNames(likely, namesMax),
+    std::vector first{joinFirstNames(whole, namesMax),
         added.size() > 1 ? formatText(I18n::tr("%1 rules about the pair"), {std::to_string(added.size())})
                          : joined(added)};
+    std::erase(first, "");
+    std::vector parts{joined(first)};
+    likely.describe(I18n::tr("%1 of %2", "alerts, and their jobs"), namesMax, parts);
+    possible.describe(I18n::tr("perhaps %1 of %2", "alerts, and their jobs"), namesMax, parts);
     std::erase(parts, "");
-    const std::string rest = possible.empty()
-        ? ""
-        : formatText(I18n::tr("perhaps %1 (if the job has that metric)"), {joinFirstNames(possible, namesMax)});
-    return joined(parts) + (parts.empty() || rest.empty() ? "" : "; ") + rest;
+    return joined(parts, "; ");
 }
 
-std::vector<std::string> listRoutingCaveats(const DesignRouting& routing)
+std::vector<std::string> listRoutingCaveats(const AlertRouting& routing)
 {
     constexpr std::size_t namesMax = 6;
-    std::vector<std::string> silent, inexact, out;
-    for (const RoutedRule& rule : routing.rules)
+    std::vector<std::string> silent, inexact, incomplete, out;
+    for (const RoutedRule& rule : routing.rules) {
+        if (!rule.isComplete)
+            incomplete.push_back(rule.name);
         if (!rule.isAdded && (rule.alerts.empty() || !rule.isExact))
             (rule.alerts.empty() ? silent : inexact).push_back(rule.name);
+    }
     auto unrouted = routing.receivers;
     for (const RouteRow& row : routing.rows)
         unrouted.erase(row.receiver);
@@ -153,6 +228,10 @@ std::vector<std::string> listRoutingCaveats(const DesignRouting& routing)
     add(I18n::tr("No route leads to the receiver %1."), {unrouted.begin(), unrouted.end()});
     add(I18n::tr("Never sent, because no target matches or relabelling drops it: %1."), silent);
     add(I18n::tr("May take another route, because its expression can change labels: %1."), inexact);
+    add(I18n::tr("Evaluated only for some targets, because too many have different labels: %1."), incomplete);
+    const auto guessed = findGuessedJobs(routing);
+    add(I18n::tr("The table says “perhaps” until you choose the exporter in the settings of these jobs: %1."),
+        {guessed.begin(), guessed.end()});
     for (const auto& [label, rules] : findDroppedLabels(routing))
         out.push_back(formatText(
             I18n::tr(
@@ -161,7 +240,7 @@ std::vector<std::string> listRoutingCaveats(const DesignRouting& routing)
     return out;
 }
 
-std::string describeLosses(const DesignRouting& before, const std::vector<RoutingLoss>& losses)
+std::string describeLosses(const AlertRouting& before, const std::vector<RoutingLoss>& losses)
 { // If there are many, each receiver gets one line, and a second for the alerts that nobody would get.
     constexpr std::size_t separateLinesMax = 4;
     std::vector<RoutingLoss> merged;
@@ -186,7 +265,7 @@ std::string describeLosses(const DesignRouting& before, const std::vector<Routin
     });
 }
 
-std::string describePartEffect(const DesignRouting& routing, const lab::DesignPart& part)
+std::string describePartEffect(const AlertRouting& routing, const lab::DesignPart& part)
 {
     using enum lab::PartKind;
     if (!lab::serverKindOf(part.kind))

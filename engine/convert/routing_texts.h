@@ -10,23 +10,25 @@
 
 namespace halab::convert {
 
-/// Returns a text such as "team is db" or "all alerts".
-std::string describeRouteCondition(const RouteRow& row);
+/// Returns a text such as "team is db" or "Default route".
+std::string describeRouteCondition(const exports::RouteRow& row);
 /// Returns why no alert arrives, or an empty string.
-std::string describeRouteObstacle(const RouteRow& row);
+std::string describeRouteObstacle(const exports::RouteRow& row);
 
-/// Returns the alerts that arrive at each of DesignRouting::rows. A row that notifies nobody lists only lost alerts.
-std::vector<AlertSelection> listArrivals(const DesignRouting& routing);
-AlertSelection listUndeliveredAlerts(const DesignRouting& routing);
-/// Returns a text such as "ShopDown, InstanceDown of node, 8 rules about the pair". It names up to `namesMax` rules.
-std::string describeAlerts(const DesignRouting& routing, const AlertSelection& alerts, std::size_t namesMax = 6);
+/// Returns the alerts that arrive at each of AlertRouting::rows. A row that notifies nobody lists only lost alerts.
+std::vector<AlertSelection> listArrivals(const exports::AlertRouting& routing);
+AlertSelection listUndeliveredAlerts(const exports::AlertRouting& routing);
+/// Returns a text such as "ShopDown, 8 rules about the pair; InstanceDown of the job node". A rule stands without its
+/// jobs only if all its alerts are selected and have the same receivers. Each list names up to `namesMax` rules.
+std::string describeAlerts(
+    const exports::AlertRouting& routing, const AlertSelection& alerts, std::size_t namesMax = 6);
 /// Returns sentences about the rules and receivers that the rows leave out, or cannot show for sure.
-std::vector<std::string> listRoutingCaveats(const DesignRouting& routing);
+std::vector<std::string> listRoutingCaveats(const exports::AlertRouting& routing);
 
 /// Returns lines such as "This takes alerts from on-call: ShopDown. They would go to team."
-std::string describeLosses(const DesignRouting& before, const std::vector<RoutingLoss>& losses);
+std::string describeLosses(const exports::AlertRouting& before, const std::vector<RoutingLoss>& losses);
 /// Returns a sentence that names the receivers of a rule or a job, or the alerts that reach a receiver. Returns an
 /// empty string for other parts.
-std::string describePartEffect(const DesignRouting& routing, const lab::DesignPart& part);
+std::string describePartEffect(const exports::AlertRouting& routing, const lab::DesignPart& part);
 
 } // namespace halab::convert

@@ -311,7 +311,8 @@ Result<ExportResult> exportDeployment(
     reportChanges(source, *exported, *plan, out);
     const AlertingSetup before(source, plan->heartbeatAlert);
     const AlertingSetup after(*exported, plan->heartbeatAlert, plan->prometheus.release);
-    out.alertVerdicts = judgeAlerts(before, after, *plan,
+    const AlertRouting routing = evaluateRouting(after, TargetDetail::EachTarget);
+    out.alertVerdicts = judgeAlerts(before, after, routing, *plan,
         findSeriesSources(source, *exported, *plan, out.missingValues, omittedSamples),
         out.trialPlan.unreachableReceivers);
     out.alertVerdicts.losesChartAlerts = !plan->platform.isForChart() && hasChartAlerts(source);
@@ -320,7 +321,7 @@ Result<ExportResult> exportDeployment(
     dropResolvedPromiseIfUnsent(*plan, after, out.runbook);
     if (deployment.hasRealIntervals)
         out.correctedFaults = findCorrectedFaults(deployment, out.findings);
-    const auto exampleAlerts = listExampleAlerts(after);
+    const auto exampleAlerts = listExampleAlerts(after, routing);
     addReceiverVerification(*plan, exampleAlerts, out.runbook);
     addShippedTests(*plan, exampleAlerts, out);
     writeExportDocuments(out);

@@ -29,8 +29,8 @@ double measureTable(int teams)
     for (int i = 0; i < runs; ++i) {
         const std::clock_t start = std::clock();
         const auto routing = convert::evaluateRouting(design);
-        for (const auto& arrivals : listArrivals(routing))
-            bytes += describeAlerts(routing, arrivals).size();
+        for (const auto& arrivals : convert::listArrivals(routing))
+            bytes += convert::describeAlerts(routing, arrivals).size();
         times.push_back(1000.0 * double(std::clock() - start) / CLOCKS_PER_SEC);
     }
     std::printf("%d routes, %d rules, %zu bytes of text: %.1f ms\n", teams, teams * rulesPerTeam, bytes / runs,

@@ -29,12 +29,12 @@ class DesignRoutingTest : public QObject {
     static QString formatTable(const lab::ClusterDesign& design)
     {
         const auto routing = convert::evaluateRouting(design);
-        const auto arrivals = listArrivals(routing);
+        const auto arrivals = convert::listArrivals(routing);
         std::string out;
         for (std::size_t i = 0; i < routing.rows.size(); ++i)
             out += routing.rows[i].number + " " + routing.rows[i].receiver + ": " +
-                describeAlerts(routing, arrivals[i]) + describeRouteObstacle(routing.rows[i]) + "\n";
-        return QString::fromStdString(out + joined(listRoutingCaveats(routing)));
+                convert::describeAlerts(routing, arrivals[i]) + convert::describeRouteObstacle(routing.rows[i]) + "\n";
+        return QString::fromStdString(out + joined(convert::listRoutingCaveats(routing)));
     }
 
     static std::vector<lint::CheckFinding> check(const lab::ClusterDesign& design)
@@ -56,13 +56,13 @@ private Q_SLOTS:
             << "1 heartbeat: Watchdog\n2 on-call: InstanceDown, ShopDown, 8 rules about the pair\n team: \n"
             << "";
         QTest::newRow("sum drops the label") << web + "team=web"
-                                             << "2 web: InstanceDown of shop\n"
+                                             << "2 web: InstanceDown of the job shop\n"
                                              << "";
         QTest::newRow("and says so") << web + "team=web"
                                      << "ShopDown lack the label team"
                                      << "";
         QTest::newRow("one instance") << web + "instance=web2.example.org:9100"
-                                      << "2 web: InstanceDown of node (some targets)\n"
+                                      << "2 web: InstanceDown of the job node (some targets)\n"
                                       << "";
         QTest::newRow("unknown job") << web + "job=mysql"
                                      << "2 web: None. No job has this name."
@@ -77,11 +77,41 @@ private Q_SLOTS:
                                   << "3 on-call: None. A route above"
                                   << "receiver-unreached";
         QTest::newRow("unknown exporter") << web + "team=web\nrule +;name=Slow;expression=latency > 1"
-                                          << "perhaps Slow of shop"
+                                          << "perhaps Slow of the job shop"
                                           << "";
+        const QString hosts = web +
+            "team=web\nrule +;preset=MemoryLow\nrule +;preset=DiskAlmostFull\ntargets node;labels=team=web\n"
+            "targets shop;labels=;exporter=other\ntargets +;name=db-hosts;labels=team=db;addresses=db1.org:";
+        const QString ofDatabases = "\n team: MemoryLow and DiskAlmostFull of the job db-hosts\n";
+        QTest::newRow("exporter by its port") << hosts + "9100" << ofDatabases << "";
+        QTest::newRow("chosen exporter") << hosts + "19100;exporter=node" << ofDatabases << "";
+        QTest::newRow("exporter that is chosen later")
+            << hosts + "19100\ntargets db-hosts;exporter=node" << ofDatabases << "";
+        QTest::newRow("the choice wins over the port")
+            << hosts + "9100;exporter=postgres"
+            << "2 web: MemoryLow, DiskAlmostFull; InstanceDown of the job node\n"
+            << "";
+        QTest::newRow("asks for the exporter") << hosts + "19100;exporter=node\ntargets db-hosts;exporter="
+                                               << "settings of these jobs: db-hosts."
+                                               << "";
+        QTest::newRow("no impossible guess") << hosts + "9187\nrule +;name=PostgresDown;expression=pg_up == 0"
+                                             << "\n team: PostgresDown\n"
+                                             << "";
+        QTest::newRow("own program") << web +
+                "team=web\ntargets shop;exporter=other\nrule +;name=Slow;expression=latency > 1"
+                                     << "2 web: Slow; InstanceDown of the job shop\n"
+                                     << "";
+        QTest::newRow("targets that join a job")
+            << web + "team=web\ntargets +;name=node;addresses=db1.org:9100;labels=team=web\nrule +;preset=MemoryLow"
+            << "; MemoryLow of the job node (some targets)"
+            << "";
+        QTest::newRow("all jobs, and one more receiver")
+            << web + "team=web;routing=as-well"
+            << "3 on-call: ShopDown, 8 rules about the pair; InstanceDown of all jobs\n"
+            << "";
         QTest::newRow("second operand") << web +
                 "team=web\nrule ShopDown;expression=up{job=\"node\"} == 0 or up{job=\"shop\"} == 0"
-                                        << "ShopDown of shop\n"
+                                        << "InstanceDown and ShopDown of the job shop\n"
                                         << "";
         QTest::newRow("computed job") << web +
                 "job=x\nrule ShopDown;expression=label_replace(up == 0, \"job\", \"x\", \"\", \"\")"
@@ -110,8 +140,9 @@ private Q_SLOTS:
     {
         QTest::addColumn<QString>("edit");
         QTest::addColumn<QString>("losses");
-        QTest::newRow("new route") << "receiver +;name=web;matchers=team=web"
-                                   << "This takes alerts from on-call: InstanceDown of shop. They would go to web.";
+        QTest::newRow("new route")
+            << "receiver +;name=web;matchers=team=web"
+            << "This takes alerts from on-call: InstanceDown of the job shop. They would go to web.";
         QTest::newRow("both") << "receiver +;name=web;matchers=team=web;routing=as-well"
                               << "";
         QTest::newRow("renamed receiver") << "receiver on-call;name=pager"
@@ -132,7 +163,8 @@ private Q_SLOTS:
         QFETCH(const QString, losses);
         const auto before = convert::evaluateRouting(makeDesign()),
                    after = convert::evaluateRouting(makeDesign({edit}));
-        QCOMPARE(QString::fromStdString(describeLosses(before, findRoutingLosses(before, after))), losses);
+        QCOMPARE(
+            QString::fromStdString(convert::describeLosses(before, convert::findRoutingLosses(before, after))), losses);
     }
 
     void movesRouteInEveryStyle_data()
@@ -207,6 +239,52 @@ private Q_SLOTS:
         const auto exported = exports::exportDeployment(deployment, *exports::findExportTarget("compose"), {}).value();
         const std::string text = edit::textOf(exported.file("tests/routes.txt")->lines);
         QVERIFY2(text.find("expect web 'alertname=\"InstanceDown\"'") != std::string::npos, text.c_str());
+    }
+
+    void saysWhetherTheDefaultRouteGetsContinuedAlerts_data()
+    {
+        QTest::addColumn<QString>("routes");
+        QTest::addColumn<bool>("continues");
+        QTest::addColumn<QString>("condition");
+        const QString route = "{receiver: b, matchers: [team=web], continue: true}";
+        QTest::newRow("without continue") << "{receiver: b, matchers: [team=web]}" << false << "Default route";
+        QTest::newRow("last route") << route << false << "Default route, if no other matches";
+        QTest::newRow("earlier route") << route + ", {receiver: b, matchers: [a=b]}" << true
+                                       << "Default route, if no other matches";
+        QTest::newRow("repeated root") << route + ", {receiver: a}" << true << "Default route";
+    }
+
+    void saysWhetherTheDefaultRouteGetsContinuedAlerts()
+    {
+        QFETCH(const QString, routes);
+        auto design = makeDesign();
+        test::mainConfigOf(design, "alertmanager-1") = test::mainConfigOf(design, "alertmanager-2") =
+            "route: {receiver: a, routes: [" + routes.toStdString() + "]}\nreceivers: [{name: a}, {name: b}]\n";
+        test::typeIntoFiles(design, "route=>route"); // applies the files
+        const auto rows = convert::evaluateRouting(design).rows;
+        QTEST(rows.at(0).continues, "continues");
+        QTEST(QString::fromStdString(convert::describeRouteCondition(rows.back())), "condition");
+    }
+
+    void reportAndRouteTestsKnowTheExporterInEachTarget()
+    {
+        const auto deployment = convert::makeDesignDeployment(
+            makeDesign(
+                {"receiver +;name=web;matchers=team=web", "targets shop;exporter=node", "rule +;preset=MemoryLow"}),
+            "/lab");
+        for (const exports::ExportTarget& target : exports::exportTargets()) {
+            const auto exported = exports::exportDeployment(deployment, target, {}).value();
+            const QString report = edit::textOf(exported.file("REPORT.md")->lines).c_str(),
+                          tests = edit::textOf(exported.file("tests/routes.txt")->lines).c_str();
+            QVERIFY2(
+                report.contains("`MemoryLow`: For the job `node`, it notifies `team` every 4 h. For the job `shop`, "
+                                "it notifies `web` every 4 h."),
+                qPrintable(QString::fromUtf8(target.name) + report));
+            QVERIFY2(
+                tests.contains(R"('instance="api2.example.org:8443"' 'job="shop"' 'severity="warning"' 'team="web"')"),
+                qPrintable(QString::fromUtf8(target.name) + tests));
+            QVERIFY(!tests.contains("exporter"));
+        }
     }
 
     void missingLinkIsAnError()

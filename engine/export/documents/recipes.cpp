@@ -56,7 +56,7 @@ Add this to the list `routes` below `route`, after the heartbeat's route. The fi
   receiver: shop
 ```
 
-Add the line `expect shop 'team="shop"'` to `tests/routes.txt`, and apply the change. Then send a test alert:
+Add the line `expect shop 'team="shop"'` to `tests/routes.txt`, and correct the lines of the alerts that the new route takes. Apply the change. Then send a test alert:
 
 ```sh
 @AMTOOL@alert add alertname=TryShop team=shop

@@ -6,7 +6,6 @@
 #include "export/configuration/second_receiver.h"
 #include "export/documents/markdown.h"
 #include "export/targets/writers.h"
-#include "settings/alert_condition.h"
 
 #include <algorithm>
 #include <map>
@@ -25,19 +24,6 @@ void collectMatchedNames(const deploy::DeployedRoute& route, std::set<std::strin
         collectMatchedNames(child, out);
 }
 
-/// Returns results of the rule's expression for the first few kinds of targets that likely have its metric.
-std::set<model::Labels> listExampleSeries(const RuleText& rule, const std::vector<deploy::TargetClass>& classes)
-{
-    constexpr std::size_t countMax = 8;
-    const deploy::AlertCondition condition(rule.expression);
-    std::set<model::Labels> out;
-    for (const deploy::TargetClass& targets : classes)
-        if (out.size() < countMax && !condition.firesWithoutSeries() && condition.likelyReadsJob(targets.job, false) &&
-            condition.mayMatchTarget(targets.labels))
-            out.insert(condition.retainedLabels(condition.seriesOf(targets.labels, {})));
-    return out.empty() ? std::set{predictSeriesLabels(rule)} : out;
-}
-
 /// Returns true if all releases of amtool read the label in the same way from a command line.
 bool isPortableLabel(const model::Labels::View& label)
 {
@@ -48,7 +34,7 @@ bool isPortableLabel(const model::Labels::View& label)
 
 } // namespace
 
-std::vector<model::Labels> listExampleAlerts(const AlertingSetup& exported)
+std::vector<model::Labels> listExampleAlerts(const AlertingSetup& exported, const AlertRouting& routing)
 {
     std::vector<model::Labels> out;
     for (model::Labels labels : exported.exampleLabelsOfRoutes()) {
@@ -56,17 +42,17 @@ std::vector<model::Labels> listExampleAlerts(const AlertingSetup& exported)
             labels.set(model::alertNameLabel, "Example");
         out.push_back(std::move(labels));
     }
-    std::map<const AlertSender*, std::vector<deploy::TargetClass>> classes;
-    for (const auto& [name, rules] : exported.rules())
-        for (const DeployedRule& rule : rules) {
-            if (!rule.text.isAlert)
-                continue;
-            const auto [entry, isNew] = classes.try_emplace(rule.senders.front());
-            if (isNew)
-                entry->second = deploy::classifyTargets(entry->first->targets, {});
-            for (const model::Labels& series : listExampleSeries(rule.text, entry->second))
-                std::ranges::copy(exported.deliver(rule, series).alerts, std::back_inserter(out));
-        }
+    std::multimap<std::size_t, const model::Labels*> alertsByRank;
+    std::map<model::Labels, std::size_t> counts;
+    for (const RoutedRule& rule : routing.rules)
+        for (const RoutedAlert& alert : rule.alerts)
+            for (const model::Labels& labels : alert.delivery.alerts) {
+                model::Labels kind = labels;
+                kind.remove("instance");
+                alertsByRank.emplace(counts[kind]++, &labels);
+            }
+    for (const auto& [rank, labels] : alertsByRank)
+        out.push_back(*labels);
     return out;
 }
 
@@ -76,8 +62,8 @@ deploy::AlertmanagerSetup readPlannedRoutes(const ExportPlan& plan, const Config
         alertmanager::closestRelease(plan.alertmanager.release.number()));
 }
 
-std::vector<RouteExample> routeExampleAlerts(
-    const deploy::AlertmanagerSetup& setup, const std::vector<model::Labels>& alerts, std::size_t limit)
+std::vector<RouteExample> routeExampleAlerts(const deploy::AlertmanagerSetup& setup,
+    const std::vector<model::Labels>& alerts, std::size_t limit, ExampleLabels kept)
 {
     std::set<std::string, std::less<>> names{model::alertNameLabel}, seen;
     collectMatchedNames(setup.route, names);
@@ -88,7 +74,7 @@ std::vector<RouteExample> routeExampleAlerts(
         example.alertName = alerts[i].get(model::alertNameLabel);
         bool isPortable = true;
         for (const auto& label : alerts[i])
-            if (names.contains(label.first)) {
+            if (names.contains(label.first) || (kept == ExampleLabels::All && isPortableLabel(label))) {
                 isPortable = isPortable && isPortableLabel(label);
                 labels.emplace(label);
                 example.arguments +=

@@ -3,6 +3,7 @@
 // Example alerts for the routes of an export, as amtool takes them. The shipped tests and the README's Verify use them.
 
 #include "export/plan.h"
+#include "export/review/alert_routing.h"
 #include "export/review/alerting_setup.h"
 
 #include <string>
@@ -12,19 +13,25 @@ namespace halab::exports {
 
 struct RouteExample {
     std::string alertName;
-    std::string arguments; ///< The labels that the routes read, quoted for a shell. Each follows a space.
+    std::string arguments; ///< Its labels, quoted for a shell. Each follows a space.
     std::vector<std::string> receivers;
 };
 
-/// Returns the labels of one made-up alert for each route, and then those of each alert of the export.
-std::vector<model::Labels> listExampleAlerts(const AlertingSetup& exported);
+enum class ExampleLabels {
+    All, ///< For tests, which must also notice a route that reads another label.
+    Routed, ///< Those that the routes read. An alert that is really sent must not pass for a real one.
+};
+
+/// Returns the labels of one made-up alert for each route, and then those of each alert in `routing`. The alerts that
+/// differ from an earlier one only in their instance come last.
+std::vector<model::Labels> listExampleAlerts(const AlertingSetup& exported, const AlertRouting& routing);
 
 /// Reads the routes of one entry of `plan.alertmanager.files`.
 deploy::AlertmanagerSetup readPlannedRoutes(const ExportPlan& plan, const ConfigFiles& files);
 
 /// Routes `alerts`, and returns at most `limit` distinct examples. Leaves out those that amtool cannot take.
-std::vector<RouteExample> routeExampleAlerts(
-    const deploy::AlertmanagerSetup& setup, const std::vector<model::Labels>& alerts, std::size_t limit);
+std::vector<RouteExample> routeExampleAlerts(const deploy::AlertmanagerSetup& setup,
+    const std::vector<model::Labels>& alerts, std::size_t limit, ExampleLabels kept = ExampleLabels::Routed);
 
 /// Adds a step to Verify that sends an alert to each receiver that the first test alert does not reach.
 void addReceiverVerification(const ExportPlan& plan, const std::vector<model::Labels>& alerts, Runbook& runbook);

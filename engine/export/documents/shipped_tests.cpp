@@ -14,7 +14,7 @@ namespace halab::exports {
 
 namespace {
 
-constexpr std::size_t routeTestsMax = 200; ///< Each starts amtool once.
+constexpr std::size_t routeTestsMax = 500; ///< Each starts amtool once.
 
 constexpr std::string_view testScriptTemplate = R"sh(#!/bin/sh
 # Checks the configuration, and runs the tests in tests/. Needs promtool and amtool of the releases in README.md.
@@ -84,12 +84,19 @@ constexpr std::string_view routeTestsHeader =
 
 std::string renderRouteTests(const ExportPlan& plan, const ConfigFiles& files, const std::vector<model::Labels>& alerts)
 {
+    auto examples = routeExampleAlerts(readPlannedRoutes(plan, files), alerts, routeTestsMax + 1, ExampleLabels::All);
+    std::string header(routeTestsHeader);
+    if (examples.size() > routeTestsMax) {
+        examples.pop_back();
+        header += "# Your rules and targets make more alerts than these " + std::to_string(routeTestsMax) +
+            ". The others are not tested.\n";
+    }
     std::set<std::string> lines;
-    for (const RouteExample& example : routeExampleAlerts(readPlannedRoutes(plan, files), alerts, routeTestsMax))
+    for (const RouteExample& example : examples)
         if (const std::string receivers = joined(example.receivers, ",");
             !receivers.empty() && !containsValue(receivers, '\n'))
             lines.insert("expect " + quotedForShell(receivers) + example.arguments + "\n");
-    return std::string(routeTestsHeader) + joined(lines, "");
+    return header + joined(lines, "");
 }
 
 std::string renderExtraction(const ExportPlan& plan)

@@ -25,6 +25,21 @@ ExportRelease assumedReleaseOf(const deploy::DeployedServer& server)
                                    : debianReleaseOf(server.kind, true);
 }
 
+/// Adds the scrape jobs of one file.
+void addSenderJobs(const yaml::Node& root, AlertSender& out)
+{
+    for (deploy::ScrapeJob& job : deploy::readJobs(root)) {
+        const auto setsJob = [](const yaml::Node& rule) { return memberText(&rule, "target_label") == "job"; };
+        if (!job.targets.discoveryKeys.empty()) {
+            deploy::TargetClass& targets = out.discoveredTargets.emplace_back();
+            targets.job = job.name.value;
+            if (std::ranges::none_of(yaml::itemsOf(nodeAt(root, job.path), "relabel_configs"), setsJob))
+                targets.labels.set("job", targets.job);
+        }
+        out.jobs.push_back(std::move(job));
+    }
+}
+
 AlertSender makeAlertSender(const deploy::DeployedServer& server, const ExportRelease& release)
 {
     const prometheus::Traits& traits = prometheus::closestRelease(release.number());
@@ -35,9 +50,14 @@ AlertSender makeAlertSender(const deploy::DeployedServer& server, const ExportRe
     };
     out.semantics.hasExperimentalFunctions = hasFeature("promql-experimental-functions");
     out.semantics.allowsDurationExpressions |= hasFeature("promql-duration-expr");
-    if (const auto& root = mainConfigFile(server)->document.root)
-        out.targets = deploy::listStaticTargets(
-            deploy::readJobs(*root), traits.addsDefaultPort && !hasFeature("no-default-scrape-port"));
+    auto files = filesReferencedBy(server, *mainConfigFile(server));
+    files.insert(files.begin(), mainConfigFile(server));
+    for (const deploy::ServerFile* file : files)
+        if (file->document.root)
+            addSenderJobs(*file->document.root, out);
+    out.targets = deploy::listStaticTargets(out.jobs, traits.addsDefaultPort && !hasFeature("no-default-scrape-port"));
+    out.areTargetLabelsKnown =
+        !out.targets.empty() && out.discoveredTargets.empty() && deploy::areTargetLabelsKnown(*server.prometheus);
     const auto expanded = lint::externalLabelsOf(server);
     for (const auto& [name, value] : server.prometheus->externalLabels)
         out.externalLabels.set(name, expanded && expanded->contains(name) ? expanded->at(name) : value.value);
@@ -87,6 +107,7 @@ model::Labels groupLabelsOn(const deploy::DeployedRoute& route, const model::Lab
 
 AlertingSetup::AlertingSetup(const deploy::Deployment& deployment, const std::string& heartbeatAlert,
     const std::optional<ExportRelease>& prometheusRelease)
+    : m_deployment(deployment)
 {
     std::set<std::string> routerTexts;
     for (const deploy::DeployedServer& server : deployment.servers) {
@@ -97,7 +118,9 @@ AlertingSetup::AlertingSetup(const deploy::Deployment& deployment, const std::st
             addRouter(server);
     }
     for (const AlertSender& sender : m_senders)
-        addRules(sender);
+        for (const deploy::ServerFile* file : filesReferencedBy(*sender.server, *mainConfigFile(*sender.server)))
+            addRuleFile(
+                sender, file->document.root.get(), file->document.text.starts_with(deploy::generatedRulesHeader));
     for (const DeployedRule& rule : rulesNamed(heartbeatAlert))
         for (const model::Labels& labels : deliver(rule, predictSeriesLabels(rule.text)).alerts) {
             const auto heartbeat = std::make_shared<alertmanager::Alert>();
@@ -108,31 +131,58 @@ AlertingSetup::AlertingSetup(const deploy::Deployment& deployment, const std::st
         }
 }
 
-void AlertingSetup::addRules(const AlertSender& sender)
+void AlertingSetup::addRuleFile(const AlertSender& sender, const yaml::Node* root, bool isGenerated)
 {
-    for (const deploy::ServerFile* file : filesReferencedBy(*sender.server, *mainConfigFile(*sender.server))) {
-        const bool isGenerated = file->document.text.starts_with(deploy::generatedRulesHeader);
-        for (const yaml::Node& group : yaml::itemsOf(yaml::memberOf(file->document.root.get(), "groups")))
-            for (const yaml::Node& node : yaml::itemsOf(yaml::memberOf(&group, "rules"))) {
-                RuleText text{.isAlert = yaml::memberOf(&node, "alert") != nullptr,
-                    .name = memberText(&node, "alert") + memberText(&node, "record"),
-                    .expression = std::string(trimmed(memberText(&node, "expr"), " \n")),
-                    .labels = yaml::stringMapOf(yaml::memberOf(&node, "labels"))};
-                text.labels.merge(yaml::stringMapOf(yaml::memberOf(&group, "labels")));
-                // The user may have written a rule of their own into the generated file.
-                const bool isAdded = isGenerated && (isAddedAlert(text.name) || text.expression == "vector(1)");
-                auto& namesakes = m_rulesByName[text.name];
-                const auto [index, isNew] = m_indexByRule.try_emplace(text, namesakes.size());
-                if (isNew)
-                    namesakes.push_back({.text = std::move(text), .isAdded = isAdded});
-                namesakes[index->second].senders.push_back(&sender);
+    for (const yaml::Node& group : yaml::itemsOf(yaml::memberOf(root, "groups")))
+        for (const yaml::Node& node : yaml::itemsOf(yaml::memberOf(&group, "rules"))) {
+            RuleText text{.isAlert = yaml::memberOf(&node, "alert") != nullptr,
+                .name = memberText(&node, "alert") + memberText(&node, "record"),
+                .expression = std::string(trimmed(memberText(&node, "expr"), " \n")),
+                .labels = yaml::stringMapOf(yaml::memberOf(&node, "labels"))};
+            text.labels.merge(yaml::stringMapOf(yaml::memberOf(&group, "labels")));
+            auto& namesakes = m_rulesByName[text.name];
+            const auto [index, isNew] = m_indexByRule.try_emplace(text, namesakes.size());
+            if (isNew) {
+                std::ptrdiff_t number = 1;
+                for (const DeployedRule& earlier : namesakes)
+                    number += earlier.text.isAlert ? std::ranges::count(earlier.senders, &sender) : 0;
+                if (text.isAlert)
+                    m_alertingRules.emplace_back(text.name, namesakes.size());
+                namesakes.push_back({.text = text,
+                    .title = number == 1 ? text.name : text.name + " (" + std::to_string(number) + ")",
+                    // The user may have written a rule of their own into the generated file.
+                    .isAdded = isGenerated && (isAddedAlert(text.name) || text.expression == "vector(1)")});
             }
-    }
+            namesakes[index->second].senders.push_back(&sender);
+        }
+}
+
+void AlertingSetup::removeInvalidRouters()
+{
+    std::erase_if(m_routers, [](const Router& router) { return !router.config; });
+}
+
+std::vector<const deploy::DeployedServer*> AlertingSetup::routers() const
+{
+    std::vector<const deploy::DeployedServer*> out;
+    std::ranges::transform(m_routers, std::back_inserter(out), &Router::server);
+    return out;
+}
+
+std::vector<const DeployedRule*> AlertingSetup::listAlertingRules() const
+{
+    std::vector<const DeployedRule*> out;
+    out.reserve(m_alertingRules.size());
+    for (const auto& [name, index] : m_alertingRules)
+        out.push_back(&m_rulesByName.at(name)[index]);
+    return out;
 }
 
 void AlertingSetup::addRouter(const deploy::DeployedServer& server)
 {
-    Router& router = m_routers.emplace_back(Router{.setup = &*server.alertmanager});
+    Router& router = m_routers.emplace_back(Router{.server = &server, .setup = &*server.alertmanager});
+    for (const deploy::DeployedRoute* route : router.setup->route.flattened())
+        router.indexByRoute.emplace(route, router.indexByRoute.size());
     collectRouteMatchers(router.setup->route, m_routeMatchers);
     const alertmanager::Traits& release = server.alertmanagerRelease();
     auto config = alertmanager::loadConfig(mainConfigFile(server)->document.text, {}, release);
@@ -166,7 +216,7 @@ std::vector<model::Labels> AlertingSetup::exampleLabelsOfRoutes() const
     return {out.begin(), out.end()};
 }
 
-void AlertingSetup::route(const Router& router, AlertDelivery& delivery) const
+void AlertingSetup::route(const Router& router, std::size_t firstRoute, AlertDelivery& delivery) const
 {
     std::map<std::string, std::set<std::pair<const deploy::DeployedRoute*, model::Labels>>> groupsByReceiver;
     for (const model::Labels& alert : delivery.alerts) {
@@ -177,8 +227,10 @@ void AlertingSetup::route(const Router& router, AlertDelivery& delivery) const
         delivery.isInhibited = delivery.isInhibited || std::ranges::any_of(router.inhibitRules, [&](const auto& rule) {
             return rule.inhibitedBy(alert, {}) != nullptr;
         });
-        for (const deploy::DeployedRoute* matched : routes->second)
+        for (const deploy::DeployedRoute* matched : routes->second) {
+            delivery.routes.insert(firstRoute + router.indexByRoute.at(matched));
             groupsByReceiver[matched->receiver.value].emplace(matched, groupLabelsOn(*matched, alert));
+        }
     }
     for (const auto& [name, groups] : groupsByReceiver) {
         ReceiverDelivery& out = delivery.receivers[name];
@@ -198,11 +250,20 @@ void AlertingSetup::route(const Router& router, AlertDelivery& delivery) const
 
 AlertDelivery AlertingSetup::deliver(const DeployedRule& rule, const model::Labels& series) const
 {
+    return deliver(rule.text, rule.senders, series);
+}
+
+AlertDelivery AlertingSetup::deliver(
+    const RuleText& rule, const std::vector<const AlertSender*>& senders, const model::Labels& series) const
+{
     AlertDelivery out{.areRoutesKnown = !m_routers.empty()};
-    for (const AlertSender* sender : rule.senders)
-        addSentAlerts(*sender, rule.text, series, out.alerts);
-    for (const Router& router : m_routers)
-        route(router, out);
+    for (const AlertSender* sender : senders)
+        addSentAlerts(*sender, rule, series, out.alerts);
+    std::size_t firstRoute = 0;
+    for (const Router& router : m_routers) {
+        route(router, firstRoute, out);
+        firstRoute += router.indexByRoute.size();
+    }
     return out;
 }
 

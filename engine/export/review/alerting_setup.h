@@ -2,11 +2,13 @@
 
 // The way of an alert through one deployment: its rules, external labels, relabelling, inhibition and routes, each with
 // the server's release. An export makes one for its input and one for its result, and compares them.
+// alert_routing.h sends the alerts of all rules and targets through it.
 
 #include "alertmanager/config/config.h"
 #include "alertmanager/inhibit/inhibitor.h"
 #include "deploy/deployment.h"
 #include "export/releases.h"
+#include "export/review/alert_delivery.h"
 #include "prometheus/traits.h"
 #include "settings/static_targets.h"
 
@@ -14,6 +16,7 @@
 #include <optional>
 #include <set>
 #include <string>
+#include <utility>
 #include <vector>
 
 namespace halab::exports {
@@ -31,29 +34,19 @@ struct AlertSender {
     const deploy::DeployedServer* server = nullptr;
     const prometheus::Traits* release = nullptr;
     promql::Semantics semantics;
+    std::vector<deploy::ScrapeJob> jobs = {};
     std::vector<deploy::StaticTarget> targets = {};
+    std::vector<deploy::TargetClass> discoveredTargets = {}; ///< One class without addresses for each such job.
+    bool areTargetLabelsKnown = false; ///< See deploy::areTargetLabelsKnown().
     model::Labels externalLabels = {};
 };
 
 struct DeployedRule {
     RuleText text;
+    std::string title =
+        {}; ///< Its name, with a suffix such as " (2)" if its first server has earlier rules of that name.
     bool isAdded = false; ///< An export has written it.
     std::vector<const AlertSender*> senders = {}; ///< The servers that evaluate it.
-};
-
-/// What one receiver gets of an alert.
-struct ReceiverDelivery {
-    std::set<std::string> integrations = {}; ///< Their types. Empty if the receiver notifies nobody.
-    std::size_t notificationCount = 0; ///< The aggregation groups of one Alertmanager that the alert is in.
-    Duration repeatInterval{}; ///< The shortest time after which a notification is repeated.
-    bool sendsResolved = true; ///< False only if all integrations are known not to.
-};
-
-struct AlertDelivery {
-    std::set<model::Labels> alerts = {}; ///< As the Alertmanagers get them. Empty if relabelling drops them all.
-    std::map<std::string, ReceiverDelivery> receivers = {};
-    bool areRoutesKnown = false; ///< False without an Alertmanager, or if a matcher has a variable.
-    bool isInhibited = false; ///< The heartbeat inhibits the alert, and so does at all times.
 };
 
 /// Follows alerts through a deployment, which must outlive this object. Pass the result of withoutOperator().
@@ -66,12 +59,26 @@ public:
     AlertingSetup& operator=(const AlertingSetup&) = delete;
     ~AlertingSetup() = default;
 
+    /// Adds the rules of a file that `sender` does not have yet. `isGenerated` is true if an export writes it.
+    void addRuleFile(const AlertSender& sender, const yaml::Node* root, bool isGenerated);
+    /// Forgets the Alertmanagers that would refuse their file.
+    void removeInvalidRouters();
+
+    const deploy::Deployment& deployment() const { return m_deployment; }
+    const std::vector<AlertSender>& senders() const { return m_senders; }
+    /// Returns the first Alertmanager with each distinct configuration.
+    std::vector<const deploy::DeployedServer*> routers() const;
+    /// Returns the distinct alerting rules in the order of their files.
+    std::vector<const DeployedRule*> listAlertingRules() const;
     /// Returns the distinct rules of each name, in the order of their files.
     const std::map<std::string, std::vector<DeployedRule>>& rules() const { return m_rulesByName; }
     const std::vector<DeployedRule>& rulesNamed(const std::string& name) const;
 
     /// Sends the alert that `rule` makes of a result with the labels `series`.
     AlertDelivery deliver(const DeployedRule& rule, const model::Labels& series) const;
+    /// Does the same for a series that only `senders` have.
+    AlertDelivery deliver(
+        const RuleText& rule, const std::vector<const AlertSender*>& senders, const model::Labels& series) const;
     /// Returns, for each route, the labels that an alert needs for it.
     std::vector<model::Labels> exampleLabelsOfRoutes() const;
     /// Returns a key that is equal for alerts that all matchers of the routes treat alike.
@@ -80,19 +87,23 @@ public:
 private:
     /// An Alertmanager configuration that differs from the others.
     struct Router {
+        const deploy::DeployedServer* server = nullptr;
         const deploy::AlertmanagerSetup* setup = nullptr;
+        std::map<const deploy::DeployedRoute*, std::size_t> indexByRoute = {}; ///< Into DeployedRoute::flattened().
         std::optional<alertmanager::Config> config = {}; ///< std::nullopt if the file has placeholders or errors.
         std::vector<alertmanager::InhibitRule> inhibitRules = {};
         mutable std::map<std::string, std::vector<const deploy::DeployedRoute*>> routesByKey = {};
     };
 
-    void addRules(const AlertSender& sender);
     void addRouter(const deploy::DeployedServer& server);
-    void route(const Router& router, AlertDelivery& delivery) const;
+    /// `firstRoute` is the number of the router's root in AlertDelivery::routes.
+    void route(const Router& router, std::size_t firstRoute, AlertDelivery& delivery) const;
 
+    const deploy::Deployment& m_deployment;
     std::vector<AlertSender> m_senders;
     std::map<std::string, std::vector<DeployedRule>> m_rulesByName;
     std::map<RuleText, std::size_t> m_indexByRule; ///< Into the rule's list in m_rulesByName.
+    std::vector<std::pair<std::string, std::size_t>> m_alertingRules; ///< Their names, and their indices as above.
     std::vector<Router> m_routers;
     std::vector<model::Matcher> m_routeMatchers;
 };

@@ -4,8 +4,8 @@
 #include "base/human_duration.h"
 #include "base/i18n.h"
 #include "base/text.h"
-#include "export/documents/markdown.h"
 #include "export/review/connection_settings.h"
+#include "export/review/delivery_text.h"
 #include "export/review/rule_probe.h"
 #include "lint/expressions.h"
 #include "promql/engine.h"
@@ -65,33 +65,15 @@ std::vector<const DeployedRule*> pairRules(
     return out;
 }
 
-/// Returns a text such as "`pager` every 4 h (before: 2 notifications every 5 min)". Not translated.
-std::string describeDelivery(const AlertDelivery& before, const AlertDelivery& after)
-{
-    const auto describeFrequency = [](const ReceiverDelivery& delivery) {
-        const std::size_t count = delivery.notificationCount;
-        return (count == 1 ? "" : std::to_string(count) + " notifications ") + "every " +
-            formatHumanDuration(delivery.repeatInterval);
-    };
-    std::vector<std::string> parts;
-    for (const auto& [name, delivery] : after.receivers) {
-        const auto old = before.receivers.find(name);
-        const std::string now = describeFrequency(delivery),
-                          earlier = old == before.receivers.end() ? "nothing" : describeFrequency(old->second);
-        if (!delivery.integrations.empty())
-            parts.push_back(markdownCode(name) + " " + now + (earlier == now ? "" : " (before: " + earlier + ")"));
-    }
-    if (!after.areRoutesKnown)
-        return after.alerts.empty() ? "Prometheus drops it." : "Your files do not show its route.";
-    return parts.empty() ? "It notifies nobody." : "It notifies " + joined(parts) + ".";
-}
-
 class AlertJudge {
 public:
-    AlertJudge(const AlertingSetup& input, const AlertingSetup& exported, const ExportPlan& plan,
-        const std::vector<SeriesSource>& sources, const std::map<std::string, std::string>& unreachableReceivers)
+    AlertJudge(const AlertingSetup& input, const AlertingSetup& exported, const AlertRouting& exportedRouting,
+        const ExportPlan& plan, const std::vector<SeriesSource>& sources,
+        const std::map<std::string, std::string>& unreachableReceivers)
         : m_input(input)
         , m_exported(exported)
+        , m_inputRouting(evaluateRouting(input))
+        , m_exportedRouting(exportedRouting)
         , m_plan(plan)
         , m_sources(sources)
         , m_unreachableReceivers(unreachableReceivers)
@@ -105,7 +87,7 @@ public:
     {
         AlertVerdict out = judgeSources(rule.text, counterpart != nullptr);
         out.alert = rule.text.name;
-        if (counterpart == nullptr)
+        if (counterpart == nullptr || !counterpart->text.isAlert)
             return out;
         const auto probe = probeRule({m_input, rule}, {m_exported, *counterpart});
         out.isExpressionTried = probe.has_value();
@@ -119,7 +101,7 @@ public:
         const model::Labels before = probe ? probe->before : predictSeriesLabels(rule.text);
         const model::Labels after = probe ? probe->after.value_or(before) : before;
         const AlertDelivery sent = m_input.deliver(rule, before), exported = m_exported.deliver(*counterpart, after);
-        out.delivery = describeDelivery(sent, exported);
+        out.delivery = describeRuleDelivery(m_inputRouting, rule.title, m_exportedRouting, counterpart->title);
         compareDeliveries(sent, exported, out);
         if (rule.text.name == m_plan.heartbeatAlert) {
             compareHeartbeats(sent, exported, out);
@@ -134,9 +116,14 @@ public:
         for (std::size_t i = 0; isNew && i < m_routeExamples.size(); ++i)
             compareDeliveries(m_input.deliver(rule, withMissingLabels(before, m_routeExamples[i])),
                 m_exported.deliver(*counterpart, withMissingLabels(after, m_routeExamples[i])), other->second);
-        if (other->second.fate >= AlertFate::MaybeLost)
-            keepWorse(out, AlertFate::MaybeLost, other->second.reason);
-        for (const auto& [receiver, delivery] : exported.receivers)
+        for (const AlertVerdict& part : {other->second, compareEachTarget(rule, *counterpart)})
+            if (part.fate >= AlertFate::MaybeLost)
+                keepWorse(out, AlertFate::MaybeLost, part.reason);
+        auto receivers = exported.receivers;
+        for (const RoutedAlert& alert : m_exportedRouting.findRule(counterpart->title)->alerts)
+            if (alert.isLikely)
+                receivers.insert(alert.delivery.receivers.begin(), alert.delivery.receivers.end());
+        for (const auto& [receiver, delivery] : receivers)
             if (const auto reason = m_unreachableReceivers.find(receiver); reason != m_unreachableReceivers.end())
                 keepWorse(out, AlertFate::Waiting, reason->second);
         return out;
@@ -149,6 +136,17 @@ private:
             if (!labels.has(name))
                 labels.set(name, value);
         return labels;
+    }
+
+    /// Compares the rule's alerts for the other targets, whose labels may select other routes than those of the probe.
+    AlertVerdict compareEachTarget(const DeployedRule& rule, const DeployedRule& counterpart) const
+    {
+        AlertVerdict out;
+        for (const RoutedAlert& alert : m_inputRouting.findRule(rule.title)->alerts)
+            if (alert.isLikely && alert.targets)
+                compareDeliveries(
+                    m_input.deliver(rule, alert.series), m_exported.deliver(counterpart, alert.series), out);
+        return out;
     }
 
     /// Judges whether the export has the rule, and still scrapes the targets that it reads.
@@ -232,6 +230,8 @@ private:
     }
 
     const AlertingSetup &m_input, &m_exported;
+    AlertRouting m_inputRouting;
+    const AlertRouting& m_exportedRouting;
     const ExportPlan& m_plan;
     const std::vector<SeriesSource>& m_sources;
     const std::map<std::string, std::string>& m_unreachableReceivers;
@@ -259,10 +259,11 @@ bool hasChartAlerts(const deploy::Deployment& input)
     });
 }
 
-AlertVerdicts judgeAlerts(const AlertingSetup& input, const AlertingSetup& exported, const ExportPlan& plan,
-    const std::vector<SeriesSource>& sources, const std::map<std::string, std::string>& unreachableReceivers)
+AlertVerdicts judgeAlerts(const AlertingSetup& input, const AlertingSetup& exported,
+    const AlertRouting& exportedRouting, const ExportPlan& plan, const std::vector<SeriesSource>& sources,
+    const std::map<std::string, std::string>& unreachableReceivers)
 {
-    AlertJudge judge(input, exported, plan, sources, unreachableReceivers);
+    AlertJudge judge(input, exported, exportedRouting, plan, sources, unreachableReceivers);
     AlertVerdicts out;
     for (const auto& [name, rules] : input.rules()) {
         const bool isHeartbeat = name == plan.heartbeatAlert;

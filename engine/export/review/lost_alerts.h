@@ -4,6 +4,7 @@
 
 #include "export/plan.h"
 #include "export/review/alert_fate.h"
+#include "export/review/alert_routing.h"
 #include "export/review/alerting_setup.h"
 #include "export/review/series_sources.h"
 
@@ -11,9 +12,10 @@
 
 namespace halab::exports {
 
-/// `unreachableReceivers` is as in TrialPlan.
-AlertVerdicts judgeAlerts(const AlertingSetup& input, const AlertingSetup& exported, const ExportPlan& plan,
-    const std::vector<SeriesSource>& sources, const std::map<std::string, std::string>& unreachableReceivers);
+/// `exportedRouting` is the evaluation of `exported`. `unreachableReceivers` is as in TrialPlan.
+AlertVerdicts judgeAlerts(const AlertingSetup& input, const AlertingSetup& exported,
+    const AlertRouting& exportedRouting, const ExportPlan& plan, const std::vector<SeriesSource>& sources,
+    const std::map<std::string, std::string>& unreachableReceivers);
 
 /// Returns true if a Prometheus of `input` has the alerts that come with kube-prometheus-stack.
 bool hasChartAlerts(const deploy::Deployment& input);

@@ -173,7 +173,7 @@ private Q_SLOTS:
         fill({{"name", "web"}, {"channel", "#web"}, {"matchers", "job=\"shop\""}});
         QTest::keyClick(m_student->find("field:name"), Qt::Key_Return);
         QCOMPARE(m_student->find<WrapLabel>("formLosses")->text(),
-            "This takes alerts from on-call: InstanceDown of shop. They would go to web.");
+            "This takes alerts from on-call: InstanceDown of the job shop. They would go to web.");
         QCOMPARE(m_lab->window().focusWidget(), m_student->find("formApply"));
         QVERIFY(showsReceivers("heartbeat web on-call team"));
         m_lab->pictures("design-routes");
@@ -185,12 +185,25 @@ private Q_SLOTS:
         auto& table = tools().editing().routingTable();
         table.setCurrentCell(2, 0);
         QTest::keyClick(&table, Qt::Key_Up, Qt::ControlModifier);
-        QVERIFY(answer("yes").contains("This takes alerts from web: InstanceDown of shop."));
+        QVERIFY(answer("yes").contains("This takes alerts from web: InstanceDown of the job shop."));
         QVERIFY(reachesStep(steps + 2) && showsReceivers("heartbeat on-call web, and further down team"));
         QCOMPARE(table.currentRow(), 1);
         QTest::mousePress(table.viewport(), Qt::LeftButton, {}, table.visualItemRect(table.item(2, 0)).center());
         QTest::mouseRelease(table.viewport(), Qt::LeftButton, {}, table.visualItemRect(table.item(1, 0)).center());
         QVERIFY(reachesStep(steps + 3) && showsReceivers("heartbeat web, and further down on-call team"));
+    }
+
+    void warningDoesNotHideTheFieldInUse()
+    {
+        openCompanyDesign();
+        m_student->click(m_student->find("add:receiver"));
+        fill({{"name", "web"}, {"channel", "#web"}});
+        QWidget* field = m_student->find("field:matchers");
+        field->setFocus();
+        fill({{"matchers", "alertname!=Watchdog"}});
+        QVERIFY(m_student->waitFor([&] { return m_student->find("formLosses") != nullptr; }));
+        m_student->rest();
+        QCOMPARE(field->visibleRegion().boundingRect(), field->rect());
     }
 
     void asksBeforeExportingAlertsThatReachNobody()

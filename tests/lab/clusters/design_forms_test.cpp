@@ -108,6 +108,10 @@ private Q_SLOTS:
                                        << "addresses";
         QTest::newRow("taken job") << "targets node;name=shop"
                                    << "name";
+        QTest::newRow("address that the job has") << "targets +;name=node;addresses=web1.example.org:9100"
+                                                  << "addresses";
+        QTest::newRow("unknown exporter") << "targets node;exporter=nod"
+                                          << "exporter";
         QTest::newRow("pasted key") << "receiver on-call;routing_key_file=SECRET0123"
                                     << "routing_key_file";
         QTest::newRow("pasted URL") << "receiver team;api_url_file=https://hooks.slack.com/services/SECRET"

@@ -116,18 +116,18 @@ class DesignedRoutesTest : public QObject {
         return out;
     }
 
-    static Deliveries::key_type keyOf(const convert::DesignRouting& routing, std::size_t rule, std::size_t alert)
+    static Deliveries::key_type keyOf(const exports::AlertRouting& routing, std::size_t rule, std::size_t alert)
     {
         const auto targets = routing.rules[rule].alerts[alert].targets;
         return {routing.rules[rule].name, targets ? routing.targets[*targets].addresses.front() : ""};
     }
 
-    static bool isCompared(const convert::RoutedRule& rule)
+    static bool isCompared(const exports::RoutedRule& rule)
     {
         return rule.isAdded ? rule.name == "AlertmanagerAlone" : rule.name != "Watchdog";
     }
 
-    static Deliveries readTable(const convert::DesignRouting& routing)
+    static Deliveries readTable(const exports::AlertRouting& routing)
     {
         Deliveries out;
         for (std::size_t i = 0; i < routing.rules.size(); ++i)
@@ -137,10 +137,10 @@ class DesignedRoutesTest : public QObject {
         return out;
     }
 
-    static Deliveries readLosses(const convert::DesignRouting& before, const convert::DesignRouting& after)
+    static Deliveries readLosses(const exports::AlertRouting& before, const exports::AlertRouting& after)
     {
         Deliveries out;
-        for (const auto& loss : findRoutingLosses(before, after))
+        for (const auto& loss : convert::findRoutingLosses(before, after))
             for (const auto& [rule, alerts] : loss.alerts)
                 for (const std::size_t alert : alerts)
                     if (isCompared(before.rules[rule]))

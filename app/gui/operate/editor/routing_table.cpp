@@ -21,7 +21,7 @@ constexpr int routeArrivalsColumn = 3, routeColumnCount = 4;
 constexpr std::size_t namesInRouteRowMax = 12, namesInRouteToolTipMax = 200;
 
 /// Returns "2." for the route "2.1", and an empty string for a top-level route.
-std::string parentNumberOf(const convert::RouteRow& route)
+std::string parentNumberOf(const exports::RouteRow& route)
 {
     return route.number.substr(0, route.number.rfind('.') + 1);
 }
@@ -94,7 +94,7 @@ void RoutingTable::setPreview(const RoutingPreview& preview)
 void RoutingTable::refresh()
 {
     const auto& colors = Theme::instance().colors();
-    const convert::RouteRow selected = routeAt(currentRow()) ? *routeAt(currentRow()) : convert::RouteRow();
+    const exports::RouteRow selected = routeAt(currentRow()) ? *routeAt(currentRow()) : exports::RouteRow();
     m_routes.clear();
     clearSpans();
     setRowCount(0);
@@ -108,7 +108,7 @@ void RoutingTable::refresh()
     const auto arrivals = convert::listArrivals(*routing);
     const auto& routes = routing->rows;
     for (std::size_t i = 0; i < routes.size(); ++i) {
-        const convert::RouteRow& route = routes[i];
+        const exports::RouteRow& route = routes[i];
         if (routes.front().server != routes.back().server && (i == 0 || routes[i - 1].server != route.server))
             addNote(0, tr("In the file of %1:").arg(sanitizeLine(route.server)), colors.muted);
         addRoute(*routing, route, arrivals[i]);
@@ -131,7 +131,7 @@ void RoutingTable::refresh()
 }
 
 void RoutingTable::addRoute(
-    const convert::DesignRouting& routing, const convert::RouteRow& route, const convert::AlertSelection& arrivals)
+    const exports::AlertRouting& routing, const exports::RouteRow& route, const convert::AlertSelection& arrivals)
 {
     const auto& theme = Theme::instance();
     const int row = rowCount();
@@ -192,7 +192,7 @@ void RoutingTable::fitToWidth()
     }
 }
 
-const convert::RouteRow* RoutingTable::routeAt(int row) const
+const exports::RouteRow* RoutingTable::routeAt(int row) const
 {
     if (row < 0 || row >= std::ssize(m_routes))
         return nullptr;

@@ -13,7 +13,7 @@
 
 namespace halab::app {
 
-using RoutingPtr = std::shared_ptr<const convert::DesignRouting>;
+using RoutingPtr = std::shared_ptr<const exports::AlertRouting>;
 
 /// What a form would do to the routing.
 struct RoutingPreview {
@@ -50,12 +50,12 @@ private:
     void makeTools();
     void refresh();
     void addRoute(
-        const convert::DesignRouting& routing, const convert::RouteRow& route, const convert::AlertSelection& arrivals);
+        const exports::AlertRouting& routing, const exports::RouteRow& route, const convert::AlertSelection& arrivals);
     /// Adds a row with one text, from `column` to the last one.
     void addNote(int column, const QString& text, const QColor& color);
     void fitToWidth();
     /// Returns the route of a table row, or nullptr for a note.
-    const convert::RouteRow* routeAt(int row) const;
+    const exports::RouteRow* routeAt(int row) const;
     /// Returns the row of the route with which the current one can change places, or -1. `direction` is -1 or 1.
     int findNeighbour(int direction) const;
     bool canMove(int row, int toRow) const;
@@ -65,7 +65,7 @@ private:
 
     RoutingPtr m_routing;
     RoutingPreview m_preview;
-    std::vector<std::optional<convert::RouteRow>> m_routes; ///< By table row.
+    std::vector<std::optional<exports::RouteRow>> m_routes; ///< By table row.
     int m_pressedRow = -1;
     bool m_isOutdated = false;
     QWidget* m_tools;

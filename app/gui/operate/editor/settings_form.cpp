@@ -199,7 +199,18 @@ bool SettingsForm::refresh()
     // A second row of buttons would move Apply from under the pointer.
     m_test->setVisible(m_part.kind == PartKind::Receiver && m_sendToBoth->isHidden());
     m_remove->setVisible(m_discard->isHidden());
+    keepFocusedFieldVisible();
     return isValid;
+}
+
+/// A warning takes its room from the fields, and must not hide the one in which the user types.
+void SettingsForm::keepFocusedFieldVisible()
+{
+    QWidget* field = window()->focusWidget();
+    if ((m_losses->isHidden() && m_error->isHidden()) || !m_scroll->widget()->isAncestorOf(field))
+        return;
+    flushLayoutRequests();
+    m_scroll->ensureWidgetVisible(field, 0, 2 * Theme::letter());
 }
 
 void SettingsForm::showRows(const lab::DesignForm& form)
@@ -281,7 +292,7 @@ void SettingsForm::showRouting(bool isValid, bool isChanged)
     if (isValid && lab::serverKindOf(m_part.kind)) {
         preview.before = m_currentRouting();
         if (isChanged) {
-            preview.after = std::make_shared<convert::DesignRouting>(convert::evaluateRouting(m_preview));
+            preview.after = std::make_shared<exports::AlertRouting>(convert::evaluateRouting(m_preview));
             preview.losses = convert::findRoutingLosses(*preview.before, *preview.after);
         }
         effect = sanitizeText(

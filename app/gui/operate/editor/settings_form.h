@@ -66,6 +66,7 @@ private:
     std::string onlyNode() const;
     /// Reads the form again, and shows it with its preview. Returns false if it cannot be applied.
     bool refresh();
+    void keepFocusedFieldVisible();
     void showRows(const lab::DesignForm& form);
     void showReplicas(const lab::DesignForm& form);
     /// Shows the effect and the lines of the edit. Returns false if the design refuses it.

@@ -119,7 +119,7 @@ void ClusterEditing::updateRoutingTable()
     runAsync(
         this,
         [design = m_state.design] {
-            return RoutingPtr(std::make_shared<convert::DesignRouting>(convert::evaluateRouting(design)));
+            return RoutingPtr(std::make_shared<exports::AlertRouting>(convert::evaluateRouting(design)));
         },
         [this, generation](const RoutingPtr& routing) {
             if (generation == m_routingGeneration)
@@ -130,7 +130,7 @@ void ClusterEditing::updateRoutingTable()
 RoutingPtr ClusterEditing::routing()
 {
     if (!m_routing)
-        m_routing = std::make_shared<convert::DesignRouting>(convert::evaluateRouting(m_state.design));
+        m_routing = std::make_shared<exports::AlertRouting>(convert::evaluateRouting(m_state.design));
     return m_routing;
 }
 

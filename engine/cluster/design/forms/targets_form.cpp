@@ -1,4 +1,4 @@
-// The form of a scrape job: its name, static targets, scheme and path.
+// The form of a scrape job: its name, static targets, exporter, labels, scheme and path.
 #include "base/i18n.h"
 #include "base/ranges.h"
 #include "base/text.h"
@@ -10,6 +10,7 @@
 #include "cluster/design/forms/yaml_settings.h"
 #include "cluster/design/link_settings.h"
 #include "cluster/nodes/names.h"
+#include "settings/exporters.h"
 
 #include <algorithm>
 #include <set>
@@ -19,6 +20,7 @@ namespace halab::lab {
 namespace {
 
 constexpr std::size_t jobAddressesMax = 2000;
+constexpr char exporterField[] = "exporter";
 
 std::vector<std::string> listJobs(const NodeSpec& server)
 {
@@ -49,7 +51,7 @@ std::vector<std::string> splitAddressList(std::string text)
     return out;
 }
 
-/// Returns the labels that all static groups of the job have, except for those that other fields set.
+/// Returns the labels that all static groups of the job have, except for `job`.
 std::map<std::string, std::string> findCommonLabels(const deploy::ScrapeJob& job)
 {
     auto out = job.staticGroups.empty() ? std::map<std::string, std::string>() : job.staticGroups.front().labels;
@@ -65,24 +67,29 @@ FormValues readJob(const FormContext& context)
     const auto job = findJobNamed(config, context.name);
     if (context.name.empty() || !job)
         return {{nameField, ""}, {"addresses", ""}, {"scheme", "http"}, {"path", ""}};
-    return {{nameField, context.name}, {"addresses", joined(job->staticAddresses(), "\n")},
-        {labelsField, formatLabelsValue(findCommonLabels(*job))}, {"references", "rename"}, {"scheme", job->scheme},
+    auto labels = findCommonLabels(*job);
+    const auto exporter = labels.extract(deploy::exporterLabel);
+    return {{nameField, context.name}, {exporterField, exporter ? exporter.mapped() : ""},
+        {"addresses", joined(job->staticAddresses(), "\n")}, {labelsField, formatLabelsValue(labels)},
+        {"references", "rename"}, {"scheme", job->scheme},
         {"path", memberText(nodeAt(config, job->path), "metrics_path")}};
 }
 
-std::string findAddressesProblem(const FormContext& context, const std::vector<std::string>& addresses)
+/// `name` is the job that has the addresses or gets them, if it exists.
+std::string findAddressesProblem(
+    const FormContext& context, const std::string& name, const std::vector<std::string>& addresses)
 {
     if (addresses.empty())
         return I18n::tr("Enter at least one address.");
     if (addresses.size() > jobAddressesMax)
         return formatText(I18n::tr("A job can have %1 addresses here."), {std::to_string(jobAddressesMax)});
-    const auto job = findJobNamed(loadMainConfig(context.server).value_or(yaml::Node()), context.name);
-    if (job && job->exporterAddress) // its exporter may take URLs or bare host names
-        return {};
+    const auto job = findJobNamed(loadMainConfig(context.server).value_or(yaml::Node()), name);
     const auto stored = job ? job->staticAddresses() : std::vector<std::string>();
     const std::set<std::string> known(stored.begin(), stored.end());
     for (const std::string& address : addresses) {
-        if (known.contains(address))
+        if (known.contains(address) && context.name.empty() && !job->exporterAddress)
+            return formatText(I18n::tr("The job %1 has the address %2 already."), {name, address});
+        if (known.contains(address) || (job && job->exporterAddress)) // its exporter may take URLs or bare host names
             continue;
         if (address.find_first_of("/@") != std::string::npos) // It may have a password, so it is not quoted.
             return I18n::tr("Write each address as host:port. The scheme and the path have fields of their own.");
@@ -118,23 +125,47 @@ std::optional<FormField> makeReferencesField(const FormContext& context, const s
         .hint = joined(names)};
 }
 
+FormField makeExporterField(const FormValues& values)
+{
+    const auto addresses = splitAddressList(formValue(values, "addresses"));
+    const auto* evident = addresses.empty() ? nullptr : deploy::findExporterOfPort(addresses.front());
+    const bool isEvident = evident != nullptr && !evident->isServer &&
+        std::ranges::all_of(
+            addresses, [&](const std::string& address) { return deploy::findExporterOfPort(address) == evident; });
+    FormField out{.key = exporterField,
+        .label = I18n::tr("Exporter"),
+        .input = FormField::Input::Choice,
+        .choices = {{"",
+            isEvident ? formatText(I18n::tr("By the port: %1"), {evident->program}) : I18n::tr("Not chosen")}},
+        .hint = I18n::tr("It tells which rules can fire for these targets.")};
+    for (const deploy::KnownExporter& exporter : deploy::knownExporters)
+        out.choices.push_back({std::string(exporter.id), std::string(exporter.program)});
+    out.choices.push_back({deploy::applicationExporterId, I18n::tr("Another exporter, or your own program")});
+    return out;
+}
+
 std::vector<FormField> listJobFields(const FormContext& context, const FormValues& values)
 {
     const std::string path = formValue(values, "path");
     const bool isValidPath =
         path.empty() || (path.starts_with('/') && path.find_first_of(" ?#\n") == std::string::npos);
+    const std::string name = formValue(values, nameField);
+    const auto jobs = listJobs(context.server);
+    const bool joinsJob = context.name.empty() && !name.empty() && containsValue(jobs, name);
     std::vector<FormField> out{
         {.key = nameField,
             .label = I18n::tr("Job"),
             .placeholder = "node",
-            .problem = findNameProblem(formValue(values, nameField), context, listJobs(context.server))},
+            .hint = joinsJob ? I18n::tr("This job exists. It gets these addresses, with their own labels.") : "",
+            .problem = joinsJob ? "" : findNameProblem(name, context, jobs)},
         {.key = "addresses",
             .label = I18n::tr("Addresses"),
             .input = FormField::Input::Lines,
             .placeholder = "web1.example.org:9100",
             .hint = I18n::tr("Paste a list of host:port. The lab simulates them, and contacts none."),
-            .problem = findAddressesProblem(context, splitAddressList(formValue(values, "addresses")))},
-        makeLabelsField(values, {"job"}),
+            .problem = findAddressesProblem(
+                context, joinsJob ? name : context.name, splitAddressList(formValue(values, "addresses")))},
+        makeExporterField(values), makeLabelsField(values, {"job", deploy::exporterLabel}),
         {.key = "scheme",
             .label = I18n::tr("Scheme"),
             .input = FormField::Input::Choice,
@@ -144,8 +175,12 @@ std::vector<FormField> listJobFields(const FormContext& context, const FormValue
             .placeholder = "/metrics",
             .problem = isValidPath ? "" : I18n::tr("A path starts with a slash, as in /metrics.")}};
     if (formValue(values, "addresses").empty()) // discovered targets get no labels from here
-        std::erase_if(out, [&](const FormField& field) { return field.key == labelsField && !context.name.empty(); });
-    if (const auto references = makeReferencesField(context, formValue(values, nameField)))
+        std::erase_if(out, [&](const FormField& field) {
+            return (field.key == labelsField || field.key == exporterField) && !context.name.empty();
+        });
+    if (joinsJob)
+        std::erase_if(out, [](const FormField& field) { return field.key == "scheme" || field.key == "path"; });
+    if (const auto references = makeReferencesField(context, name))
         out.insert(out.begin() + 1, *references);
     return out;
 }
@@ -256,6 +291,25 @@ FormChange withServerAddresses(const ClusterDesign& design, FormChange change)
     return change;
 }
 
+/// Returns the addresses, the labels and the exporter of a new part as an item of `static_configs`.
+std::string formatStaticGroup(const FormValues& values, const std::string& indent)
+{
+    std::string labels = formatLabelMembers(values, indent + "    ");
+    if (const std::string exporter = formValue(values, exporterField); !exporter.empty())
+        labels += indent + "    " + deploy::exporterLabel + ": " + exporter + "\n";
+    return indent + "- targets:\n" + formatTargetItems(splitAddressList(values.at("addresses")), indent + "  ") +
+        (labels.empty() ? "" : indent + "  labels:\n" + labels);
+}
+
+Status writeExporter(edit::YamlEditor& file, const edit::YamlPath& group, const FormChange& change)
+{
+    if (!change.changes(exporterField))
+        return {};
+    HALAB_TRY(setYamlText(file, group / "labels", deploy::exporterLabel, change.after.at(exporterField)));
+    const auto* left = file.at(group / "labels");
+    return left && !left->members.empty() ? Status() : removeYamlKey(file, group, "labels");
+}
+
 Status writeJob(ClusterDesign& design, NodeSpec* server, const FormChange& typed)
 {
     const FormChange change = withServerAddresses(design, typed);
@@ -263,17 +317,16 @@ Status writeJob(ClusterDesign& design, NodeSpec* server, const FormChange& typed
         HALAB_TRY(renameJobReferences(design, change.name, change.after.at(nameField)));
     return editNodeConfig(*server, [&](edit::YamlEditor& file) -> Status {
         const edit::YamlPath jobs{"scrape_configs"};
-        const std::string &name = change.after.at(nameField), &scheme = change.after.at("scheme"),
-                          &path = change.after.at("path");
-        const std::string labels = formatLabelMembers(change.after, "      ");
+        const std::string name = change.after.at(nameField), scheme = formValue(change.after, "scheme"),
+                          path = formValue(change.after, "path");
+        if (const auto existing = findJobNamed(file.root(), name); existing && change.isNew())
+            return appendListItem(file, existing->path / "static_configs", formatStaticGroup(change.after, {}));
         if (change.isNew())
             return appendListItem(file, jobs,
                 "- job_name: " + yaml::quoteScalar(name) + "\n" +
-                    (scheme == "http" ? "" : "  scheme: " + scheme + "\n") +
-                    (path.empty() ? "" : "  metrics_path: " + yaml::quoteScalar(path) + "\n") +
-                    "  static_configs:\n  - targets:\n" +
-                    formatTargetItems(splitAddressList(change.after.at("addresses")), "    ") +
-                    (labels.empty() ? "" : "    labels:\n" + labels));
+                    (scheme.empty() || scheme == "http" ? "" : "  scheme: " + scheme + "\n") +
+                    (path.empty() ? "" : "  metrics_path: " + yaml::quoteScalar(path) + "\n") + "  static_configs:\n" +
+                    formatStaticGroup(change.after, "  "));
         const auto job = findJobNamed(file.root(), change.name);
         HALAB_TRY(job);
         if (change.changes(nameField))
@@ -285,8 +338,10 @@ Status writeJob(ClusterDesign& design, NodeSpec* server, const FormChange& typed
         if (change.changes("addresses"))
             HALAB_TRY(writeAddresses(file, *job, change));
         const auto groups = job->path / "static_configs";
-        for (std::size_t i = 0; i < itemsOf(file.at(groups)).size(); ++i)
+        for (std::size_t i = 0; i < itemsOf(file.at(groups)).size(); ++i) {
             HALAB_TRY(writeLabelChanges(file, groups / i, change));
+            HALAB_TRY(writeExporter(file, groups / i, change));
+        }
         return {};
     });
 }

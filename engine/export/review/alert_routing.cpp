@@ -1,0 +1,217 @@
+#include "export/review/alert_routing.h"
+
+#include "export/review/monitored_targets.h"
+#include "promql/engine.h"
+
+#include <algorithm>
+#include <map>
+#include <utility>
+
+namespace halab::exports {
+
+namespace {
+
+/// Limits on the product of rules and classes of targets: in all, and for TargetDetail::EachTarget.
+constexpr std::size_t routedAlertsMax = 100'000, singleTargetAlertsMax = 3'000;
+
+/// Returns the last route if it only repeats the root route, or nullptr. The forms add it after `continue: true`.
+const deploy::DeployedRoute* findFallbackRoute(const deploy::DeployedRoute& root)
+{
+    const auto* last = root.routes.empty() ? nullptr : &root.routes.back();
+    return last != nullptr && last->areMatchersKnown && last->matchers.empty() && last->routes.empty() &&
+            last->receiver.value == root.receiver.value
+        ? last
+        : nullptr;
+}
+
+class RoutingEvaluator {
+public:
+    explicit RoutingEvaluator(const AlertingSetup& setup)
+        : m_setup(setup)
+    {
+    }
+
+    AlertRouting run(TargetDetail detail)
+    {
+        for (const deploy::DeployedServer* router : m_setup.routers())
+            addRows(*router);
+        const auto rules = m_setup.listAlertingRules();
+        std::vector<std::vector<deploy::AlertCondition>> conditions;
+        conditions.reserve(rules.size());
+        for (const DeployedRule* rule : rules)
+            conditions.push_back(
+                deploy::AlertCondition::alternativesOf(promql::parseOfAnyRelease(rule->text.expression).get()));
+        const MonitoredTargets targets(m_setup, listSeparatingMatchers(conditions, detail));
+        m_out.targets = targets.classes();
+        m_out.jobsWithoutExporter = targets.listJobsWithoutExporter();
+        std::map<std::string, std::size_t> indexByName;
+        for (std::size_t i = 0; i < rules.size(); ++i) {
+            const auto [entry, isNew] = indexByName.try_emplace(rules[i]->title, m_out.rules.size());
+            if (isNew)
+                m_out.rules.push_back({.name = rules[i]->title, .isAdded = rules[i]->isAdded});
+            for (const deploy::AlertCondition& condition : conditions[i])
+                addAlerts(*rules[i], condition, targets, routedAlertsMax / rules.size(), m_out.rules[entry->second]);
+        }
+        explainUnreachedRoutes();
+        return std::move(m_out);
+    }
+
+private:
+    void addRows(const deploy::DeployedServer& server)
+    {
+        const deploy::AlertmanagerSetup& setup = *server.alertmanager;
+        std::set<std::string> notifying;
+        for (const deploy::DeployedReceiver& receiver : setup.receivers)
+            if (!receiver.integrations.empty())
+                notifying.insert(receiver.name.value);
+        const auto routes = setup.route.flattened();
+        const deploy::DeployedRoute* fallback = findFallbackRoute(setup.route);
+        const std::size_t defaultRow = m_out.rows.size() + routes.size() - (fallback != nullptr ? 2 : 1);
+        std::map<const deploy::DeployedRoute*, RouteRow> rows;
+        for (const deploy::DeployedRoute* route : routes) {
+            RouteRow& row = rows[route];
+            row.server = server.name;
+            row.matchers = route->writtenMatchers();
+            row.receiver = route->receiver.value;
+            row.notifies = notifying.contains(row.receiver);
+            for (std::size_t i = 0; i < route->routes.size(); ++i) {
+                RouteRow& child = rows[&route->routes[i]];
+                child.number = (row.number.empty() ? "" : row.number + ".") + std::to_string(i + 1);
+                child.continues = route->routes[i].continues && i + 1 < route->routes.size();
+            }
+            const bool isDefault = route == &setup.route || route == fallback;
+            m_routes.emplace_back(route, isDefault ? defaultRow : m_out.rows.size());
+            if (!isDefault)
+                m_out.rows.push_back(row);
+        }
+        m_out.rows.push_back(rows[&setup.route]);
+        m_out.rows.back().missesContinuedAlerts =
+            fallback == nullptr && std::ranges::any_of(setup.route.routes, &deploy::DeployedRoute::continues);
+        m_out.receivers.merge(notifying);
+    }
+
+    /// Returns the matchers by which targets must be told apart.
+    std::vector<model::Matcher> listSeparatingMatchers(
+        const std::vector<std::vector<deploy::AlertCondition>>& conditionsByRule, TargetDetail detail) const
+    {
+        std::vector<model::Matcher> out;
+        for (const RouteRow& row : m_out.rows)
+            std::ranges::copy(row.matchers, std::back_inserter(out));
+        for (const auto& conditions : conditionsByRule)
+            for (const deploy::AlertCondition& condition : conditions)
+                std::ranges::copy(condition.matchers(), std::back_inserter(out));
+        if (detail == TargetDetail::Classes || conditionsByRule.empty())
+            return out;
+        std::set<std::string> instances;
+        for (const AlertSender& sender : m_setup.senders())
+            for (const deploy::StaticTarget& target : sender.targets)
+                if (instances.size() < singleTargetAlertsMax / conditionsByRule.size())
+                    instances.emplace(target.labels.get("instance"));
+        for (const std::string& instance : instances)
+            out.push_back(model::Matcher::make(model::Matcher::Type::Equal, "instance", instance).value());
+        return out;
+    }
+
+    void addAlerts(const DeployedRule& rule, const deploy::AlertCondition& condition, const MonitoredTargets& targets,
+        std::size_t classesMax, RoutedRule& out)
+    {
+        const auto add = [&](RoutedAlert alert, const model::Labels& target, const auto& senders) {
+            alert.series = condition.retainedLabels(condition.seriesOf(target, {}));
+            alert.delivery = m_setup.deliver(rule.text, senders, alert.series);
+            for (const std::size_t route : alert.delivery.routes) {
+                alert.rows.push_back(m_routes[route].second);
+                m_reached.insert(m_routes[route].first);
+            }
+            if (!alert.delivery.alerts.empty())
+                out.alerts.push_back(std::move(alert));
+        };
+        const bool isRecorded =
+            condition.selectsSeries() && std::ranges::any_of(rule.senders, [&](const AlertSender* sender) {
+                return deploy::readsRuleResults(*sender->server->prometheus, condition.metric());
+            });
+        out.isExact = out.isExact && !isRecorded && (condition.isExact() || !condition.selectsSeries());
+        auto found = targets.findTargetsOf(rule, condition, isRecorded);
+        if (found.size() > std::max<std::size_t>(classesMax, 1)) {
+            std::ranges::stable_partition(found, &RuleTargets::isLikely);
+            found.resize(std::max<std::size_t>(classesMax, 1));
+            out.isComplete = false;
+        }
+        for (const RuleTargets& entry : found)
+            add({.targets = entry.index, .isLikely = entry.isLikely}, m_out.targets[entry.index].labels, entry.senders);
+        const bool needsTargets =
+            condition.selectsTargets() && !condition.firesWithoutSeries() && !isRecorded && !rule.isAdded;
+        if (found.empty() && !(needsTargets && std::ranges::all_of(rule.senders, &AlertSender::areTargetLabelsKnown)))
+            add({.targets = std::nullopt}, {}, rule.senders);
+    }
+
+    void explainUnreachedRoutes()
+    {
+        for (const auto& [route, index] : m_routes) {
+            RouteRow& row = m_out.rows[index];
+            const auto isReached = [&](const deploy::DeployedRoute* below) { return m_reached.contains(below); };
+            if (!row.number.empty() && std::ranges::none_of(route->flattened(), isReached))
+                row.obstacle = findObstacle(row);
+        }
+    }
+
+    RouteRow::Obstacle findObstacle(const RouteRow& row) const
+    {
+        using enum RouteRow::Obstacle;
+        for (const RoutedRule& rule : m_out.rules)
+            for (const RoutedAlert& alert : rule.alerts)
+                for (const model::Labels& labels : alert.delivery.alerts)
+                    if (model::matchesAll(row.matchers, labels))
+                        return EarlierRoute;
+        if (!std::ranges::all_of(m_setup.senders(), &AlertSender::areTargetLabelsKnown))
+            return MissingData;
+        const auto namesUnknownJob = [&](const model::Matcher& matcher) {
+            return matcher.name() == "job" &&
+                std::ranges::none_of(
+                    m_out.targets, [&](const deploy::TargetClass& targets) { return matcher.matches(targets.labels); });
+        };
+        return std::ranges::any_of(row.matchers, namesUnknownJob) ? UnknownJob : OtherLabels;
+    }
+
+    const AlertingSetup& m_setup;
+    AlertRouting m_out;
+    /// Each route with its row, by its number in AlertDelivery::routes.
+    std::vector<std::pair<const deploy::DeployedRoute*, std::size_t>> m_routes;
+    std::set<const deploy::DeployedRoute*> m_reached;
+};
+
+} // namespace
+
+std::set<std::string> AlertRouting::receiversOf(const RoutedAlert& alert) const
+{
+    std::set<std::string> out;
+    for (const std::size_t row : alert.rows)
+        if (rows[row].notifies)
+            out.insert(rows[row].receiver);
+    return out;
+}
+
+std::string AlertRouting::jobOf(const RoutedAlert& alert) const
+{
+    return alert.targets ? targets[*alert.targets].job : std::string();
+}
+
+bool AlertRouting::doReceiversDiffer(const RoutedRule& rule) const
+{
+    const RoutedAlert* first = rule.alerts.data();
+    return std::ranges::any_of(rule.alerts, [&](const RoutedAlert& alert) {
+        return alert.rows != first->rows && receiversOf(alert) != receiversOf(*first);
+    });
+}
+
+const RoutedRule* AlertRouting::findRule(const std::string& name) const
+{
+    const auto found = std::ranges::find(rules, name, &RoutedRule::name);
+    return found == rules.end() ? nullptr : &*found;
+}
+
+AlertRouting evaluateRouting(const AlertingSetup& setup, TargetDetail detail)
+{
+    return RoutingEvaluator(setup).run(detail);
+}
+
+} // namespace halab::exports
