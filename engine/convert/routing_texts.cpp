@@ -1,5 +1,6 @@
 #include "convert/routing_texts.h"
 
+#include "base/append_unique.h"
 #include "base/i18n.h"
 #include "base/text.h"
 #include "lint/server_facts.h"
@@ -44,9 +45,9 @@ std::string describeAlertJobs(
     std::set<std::string> jobs, otherJobs;
     for (std::size_t i = 0; i < rule.alerts.size(); ++i) {
         const RoutedAlert& alert = rule.alerts[i];
-        if (!selected.contains(i))
+        if (!selected.contains(i) && (alert.isLikely || !isLikely))
             otherJobs.insert(routing.jobOf(alert));
-        else if (alert.isLikely == isLikely)
+        else if (selected.contains(i) && alert.isLikely == isLikely)
             jobs.insert(routing.jobOf(alert));
     }
     if (jobs.empty())
@@ -98,16 +99,38 @@ private:
     std::map<std::string, std::size_t> m_indexByJobs;
 };
 
-/// Returns the jobs for which the table says "perhaps", and whose form could end that.
-std::set<std::string> findGuessedJobs(const AlertRouting& routing)
+/// Returns true if the form of the alert's job could tell whether the alert exists.
+bool awaitsExporter(const AlertRouting& routing, const RoutedAlert& alert)
 {
-    std::set<std::string> out;
+    return !alert.isLikely && routing.jobsWithoutExporter.contains(routing.jobOf(alert));
+}
+
+/// Returns a sentence that asks for the exporters on which some receivers depend, or an empty string.
+std::string askForExporters(const AlertRouting& routing, std::size_t namesMax)
+{
+    std::vector<std::string> rules;
+    std::set<std::string> jobs;
     for (const RoutedRule& rule : routing.rules)
         if (rule.isExact && routing.doReceiversDiffer(rule))
             for (const RoutedAlert& alert : rule.alerts)
-                if (!alert.isLikely && routing.jobsWithoutExporter.contains(routing.jobOf(alert)))
-                    out.insert(routing.jobOf(alert));
-    return out;
+                if (awaitsExporter(routing, alert)) {
+                    appendUnique(rules, rule.name);
+                    jobs.insert(routing.jobOf(alert));
+                }
+    return rules.empty()
+        ? std::string()
+        : formatText(I18n::tr("Choose the exporter in the settings of %1. Until then, %2 may fire there."),
+              {enumerateNames({jobs.begin(), jobs.end()}, namesMax), enumerateNames(rules, namesMax)});
+}
+
+bool firesForAllJobs(const AlertRouting& routing, const RoutedRule& rule)
+{
+    std::set<std::string> jobs;
+    for (const RoutedAlert& alert : rule.alerts)
+        if (alert.isLikely)
+            jobs.insert(routing.jobOf(alert));
+    return std::ranges::all_of(
+        routing.targets, [&](const deploy::TargetClass& targets) { return jobs.contains(targets.job); });
 }
 
 /// Returns the user's rules whose alerts lack a label of their targets that a route asks for, by that label.
@@ -161,11 +184,17 @@ std::string describeRouteObstacle(const RouteRow& row)
 std::vector<AlertSelection> listArrivals(const AlertRouting& routing)
 {
     std::vector<AlertSelection> out(routing.rows.size());
-    for (std::size_t i = 0; i < routing.rules.size(); ++i)
-        for (std::size_t k = 0; k < routing.rules[i].alerts.size(); ++k)
-            for (const std::size_t row : routing.rules[i].alerts[k].rows)
-                if (routing.rows[row].notifies || routing.receiversOf(routing.rules[i].alerts[k]).empty())
+    for (std::size_t i = 0; i < routing.rules.size(); ++i) {
+        const RoutedRule& rule = routing.rules[i];
+        // One caveat names these guesses, which would lengthen many rows.
+        const bool omitsGuesses =
+            rule.isExact && std::ranges::any_of(rule.alerts, &RoutedAlert::isLikely) && routing.doReceiversDiffer(rule);
+        for (std::size_t k = 0; k < rule.alerts.size(); ++k)
+            for (const std::size_t row : rule.alerts[k].rows)
+                if ((routing.rows[row].notifies || routing.receiversOf(rule.alerts[k]).empty()) &&
+                    !(omitsGuesses && awaitsExporter(routing, rule.alerts[k])))
                     out[row][i].insert(k);
+    }
     return out;
 }
 
@@ -186,15 +215,16 @@ std::string describeAlerts(const AlertRouting& routing, const AlertSelection& al
     RulesByJobs likely, possible;
     for (const auto& [index, selected] : alerts) {
         const RoutedRule& rule = routing.rules[index];
+        const bool isWhole = selected.size() == rule.alerts.size();
         if (rule.isAdded) {
             added.push_back(rule.name);
-        } else if (selected.size() < rule.alerts.size()) {
-            likely.add(describeAlertJobs(routing, rule, selected, true), rule.name);
-            possible.add(describeAlertJobs(routing, rule, selected, false), rule.name);
-        } else if (routing.doReceiversDiffer(rule)) {
+        } else if (isWhole && !routing.doReceiversDiffer(rule)) {
+            whole.push_back(rule.name);
+        } else if (isWhole && firesForAllJobs(routing, rule)) {
             likely.add(I18n::tr("all jobs"), rule.name);
         } else {
-            whole.push_back(rule.name);
+            likely.add(describeAlertJobs(routing, rule, selected, true), rule.name);
+            possible.add(describeAlertJobs(routing, rule, selected, false), rule.name);
         }
     }
     std::vector first{joinFirstNames(whole, namesMax),
@@ -229,9 +259,8 @@ std::vector<std::string> listRoutingCaveats(const AlertRouting& routing)
     add(I18n::tr("Never sent, because no target matches or relabelling drops it: %1."), silent);
     add(I18n::tr("May take another route, because its expression can change labels: %1."), inexact);
     add(I18n::tr("Evaluated only for some targets, because too many have different labels: %1."), incomplete);
-    const auto guessed = findGuessedJobs(routing);
-    add(I18n::tr("The table says “perhaps” until you choose the exporter in the settings of these jobs: %1."),
-        {guessed.begin(), guessed.end()});
+    if (std::string request = askForExporters(routing, namesMax); !request.empty())
+        out.push_back(std::move(request));
     for (const auto& [label, rules] : findDroppedLabels(routing))
         out.push_back(formatText(
             I18n::tr(

@@ -91,9 +91,10 @@ private Q_SLOTS:
             << hosts + "9100;exporter=postgres"
             << "2 web: MemoryLow, DiskAlmostFull; InstanceDown of the job node\n"
             << "";
-        QTest::newRow("asks for the exporter") << hosts + "19100;exporter=node\ntargets db-hosts;exporter="
-                                               << "settings of these jobs: db-hosts."
-                                               << "";
+        QTest::newRow("asks for the exporter")
+            << hosts + "19100;exporter=node\ntargets db-hosts;exporter="
+            << "settings of db-hosts. Until then, MemoryLow and DiskAlmostFull may fire there."
+            << "";
         QTest::newRow("no impossible guess") << hosts + "9187\nrule +;name=PostgresDown;expression=pg_up == 0"
                                              << "\n team: PostgresDown\n"
                                              << "";
@@ -276,9 +277,8 @@ private Q_SLOTS:
             const auto exported = exports::exportDeployment(deployment, target, {}).value();
             const QString report = edit::textOf(exported.file("REPORT.md")->lines).c_str(),
                           tests = edit::textOf(exported.file("tests/routes.txt")->lines).c_str();
-            QVERIFY2(
-                report.contains("`MemoryLow`: For the job `node`, it notifies `team` every 4 h. For the job `shop`, "
-                                "it notifies `web` every 4 h."),
+            QVERIFY2(report.contains("For the job `node`, it notifies `team` every 4 h. For the job `shop`, "
+                                     "it notifies `web` every 4 h."),
                 qPrintable(QString::fromUtf8(target.name) + report));
             QVERIFY2(
                 tests.contains(R"('instance="api2.example.org:8443"' 'job="shop"' 'severity="warning"' 'team="web"')"),

@@ -63,7 +63,8 @@ deploy::AlertmanagerSetup readPlannedRoutes(const ExportPlan& plan, const Config
 }
 
 std::vector<RouteExample> routeExampleAlerts(const deploy::AlertmanagerSetup& setup,
-    const std::vector<model::Labels>& alerts, std::size_t limit, ExampleLabels kept)
+    const std::vector<model::Labels>& alerts, std::size_t limit,
+    const std::function<bool(std::string_view)>& isAlsoKept)
 {
     std::set<std::string, std::less<>> names{model::alertNameLabel}, seen;
     collectMatchedNames(setup.route, names);
@@ -74,7 +75,7 @@ std::vector<RouteExample> routeExampleAlerts(const deploy::AlertmanagerSetup& se
         example.alertName = alerts[i].get(model::alertNameLabel);
         bool isPortable = true;
         for (const auto& label : alerts[i])
-            if (names.contains(label.first) || (kept == ExampleLabels::All && isPortableLabel(label))) {
+            if (names.contains(label.first) || (isAlsoKept && isPortableLabel(label) && isAlsoKept(label.second))) {
                 isPortable = isPortable && isPortableLabel(label);
                 labels.emplace(label);
                 example.arguments +=

@@ -6,7 +6,9 @@
 #include "export/review/alert_routing.h"
 #include "export/review/alerting_setup.h"
 
+#include <functional>
 #include <string>
+#include <string_view>
 #include <vector>
 
 namespace halab::exports {
@@ -17,11 +19,6 @@ struct RouteExample {
     std::vector<std::string> receivers;
 };
 
-enum class ExampleLabels {
-    All, ///< For tests, which must also notice a route that reads another label.
-    Routed, ///< Those that the routes read. An alert that is really sent must not pass for a real one.
-};
-
 /// Returns the labels of one made-up alert for each route, and then those of each alert in `routing`. The alerts that
 /// differ from an earlier one only in their instance come last.
 std::vector<model::Labels> listExampleAlerts(const AlertingSetup& exported, const AlertRouting& routing);
@@ -30,8 +27,10 @@ std::vector<model::Labels> listExampleAlerts(const AlertingSetup& exported, cons
 deploy::AlertmanagerSetup readPlannedRoutes(const ExportPlan& plan, const ConfigFiles& files);
 
 /// Routes `alerts`, and returns at most `limit` distinct examples. Leaves out those that amtool cannot take.
+/// An example has the labels that the routes read, and the others for whose value `isAlsoKept` returns true.
 std::vector<RouteExample> routeExampleAlerts(const deploy::AlertmanagerSetup& setup,
-    const std::vector<model::Labels>& alerts, std::size_t limit, ExampleLabels kept = ExampleLabels::Routed);
+    const std::vector<model::Labels>& alerts, std::size_t limit,
+    const std::function<bool(std::string_view)>& isAlsoKept = {});
 
 /// Adds a step to Verify that sends an alert to each receiver that the first test alert does not reach.
 void addReceiverVerification(const ExportPlan& plan, const std::vector<model::Labels>& alerts, Runbook& runbook);

@@ -82,9 +82,18 @@ constexpr std::string_view routeTestsHeader =
 # Change a line if you mean to change its route, and add one for each new route.
 )";
 
-std::string renderRouteTests(const ExportPlan& plan, const ConfigFiles& files, const std::vector<model::Labels>& alerts)
+/// An alert keeps all its labels, so that the tests also notice a new route that reads one of them. The exception is a
+/// value that the user has yet to fill in.
+std::string renderRouteTests(const ExportPlan& plan, const ConfigFiles& files, const std::vector<model::Labels>& alerts,
+    const std::vector<MissingValue>& missingValues)
 {
-    auto examples = routeExampleAlerts(readPlannedRoutes(plan, files), alerts, routeTestsMax + 1, ExampleLabels::All);
+    const auto isFinal = [&](std::string_view value) {
+        return value.find(secretPlaceholder) == std::string_view::npos &&
+            std::ranges::none_of(missingValues, [&](const MissingValue& missing) {
+                return !missing.text.empty() && value.find(missing.text) != std::string_view::npos;
+            });
+    };
+    auto examples = routeExampleAlerts(readPlannedRoutes(plan, files), alerts, routeTestsMax + 1, isFinal);
     std::string header(routeTestsHeader);
     if (examples.size() > routeTestsMax) {
         examples.pop_back();
@@ -156,7 +165,8 @@ void addShippedTests(const ExportPlan& plan, const std::vector<model::Labels>& a
         const std::string path = "tests/routes" + numberedSuffix(index) + ".txt";
         if (out.file(path) == nullptr)
             out.files.push_back({.path = path,
-                .lines = deploy::linesOf(renderRouteTests(plan, plan.alertmanager.files[index], alerts))});
+                .lines = deploy::linesOf(
+                    renderRouteTests(plan, plan.alertmanager.files[index], alerts, out.missingValues))});
         checks += "config=" + quotedForShell(folder + "/alertmanager.yml") + "\namtool check-config \"$config\"\n. ./" +
             path + "\n";
     }

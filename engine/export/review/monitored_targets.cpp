@@ -145,7 +145,7 @@ std::vector<RuleTargets> MonitoredTargets::findTargetsOf(
     }
     std::vector<RuleTargets> out;
     for (auto& [targets, evidence] : candidates)
-        if (evidence == best || evidence == Possible)
+        if (evidence == best || evidence == Possible || best < Presumed)
             out.push_back(std::move(targets));
     return out;
 }

@@ -47,7 +47,7 @@ private:
     /// The evidence that a target has a metric, from none to strong.
     enum class Evidence {
         None,
-        Unusual, ///< Counts only if no target has better evidence. An exporter can be extended with any metric.
+        Unusual, ///< Counts only if no target is likely. An exporter can be extended with any metric.
         Possible,
         Presumed, ///< Counts unless another target has strong evidence.
         Strong,
