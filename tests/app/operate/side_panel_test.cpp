@@ -195,6 +195,7 @@ private Q_SLOTS:
 
     void warningDoesNotHideTheFieldInUse()
     {
+        m_lab->window().resize(1366, 640);
         openCompanyDesign();
         m_student->click(m_student->find("add:receiver"));
         fill({{"name", "web"}, {"channel", "#web"}});
