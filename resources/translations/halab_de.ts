@@ -12505,15 +12505,6 @@ hochverfügbar</translation>
         <translation>%1 (einige Targets)</translation>
     </message>
     <message>
-        <source>%1 of %2</source>
-        <comment>an alert of a job</comment>
-        <translation>%1 von %2</translation>
-    </message>
-    <message>
-        <source>all that come this far</source>
-        <translation>alle, die bis hier kommen</translation>
-    </message>
-    <message>
         <source>None. A route above takes them first, or keeps them out.</source>
         <translation>Keine. Eine Route darüber nimmt sie zuerst oder hält sie fern.</translation>
     </message>
@@ -12534,8 +12525,81 @@ hochverfügbar</translation>
         <translation>%1 Regeln über das Paar</translation>
     </message>
     <message>
-        <source>perhaps %1 (if the job has that metric)</source>
-        <translation>vielleicht %1 (falls der Job diese Metrik hat)</translation>
+        <source>The job %1 has the address %2 already.</source>
+        <translation>Der Job %1 hat die Adresse %2 schon.</translation>
+    </message>
+    <message>
+        <source>Exporter</source>
+        <translation>Exporter</translation>
+    </message>
+    <message>
+        <source>By the port: %1</source>
+        <translation>Nach dem Port: %1</translation>
+    </message>
+    <message>
+        <source>Not chosen</source>
+        <translation>Nicht gewählt</translation>
+    </message>
+    <message>
+        <source>It tells which rules can fire for these targets.</source>
+        <translation>Er bestimmt, welche Regeln für diese Targets feuern können.</translation>
+    </message>
+    <message>
+        <source>Another exporter, or your own program</source>
+        <translation>Anderer Exporter oder eigenes Programm</translation>
+    </message>
+    <message>
+        <source>This job exists. It gets these addresses, with their own labels.</source>
+        <translation>Diesen Job gibt es schon. Er bekommt diese Adressen mit ihren eigenen Labels.</translation>
+    </message>
+    <message>
+        <source>no particular job</source>
+        <translation>keinem bestimmten Job</translation>
+    </message>
+    <message>
+        <source>the job %1</source>
+        <translation>Job %1</translation>
+    </message>
+    <message>
+        <source>the jobs %1</source>
+        <translation>den Jobs %1</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n more rule|%n more rules</source>
+        <translation>
+            <numerusform>%n weitere Regel</numerusform>
+            <numerusform>%n weitere Regeln</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Choose the exporter in the settings of %1. Until then, %2 may fire there.</source>
+        <translation>Wähle den Exporter in den Einstellungen von %1. Bis dahin können dort diese Regeln feuern: %2.</translation>
+    </message>
+    <message>
+        <source>Default route, if no other matches</source>
+        <translation>Standardroute, wenn keine andere passt</translation>
+    </message>
+    <message>
+        <source>Default route</source>
+        <translation>Standardroute</translation>
+    </message>
+    <message>
+        <source>all jobs</source>
+        <translation>allen Jobs</translation>
+    </message>
+    <message>
+        <source>%1 of %2</source>
+        <comment>alerts, and their jobs</comment>
+        <translation>%1 von %2</translation>
+    </message>
+    <message>
+        <source>perhaps %1 of %2</source>
+        <comment>alerts, and their jobs</comment>
+        <translation>vielleicht %1 von %2</translation>
+    </message>
+    <message>
+        <source>Evaluated only for some targets, because too many have different labels: %1.</source>
+        <translation>Nur für einige Targets ausgewertet, weil zu viele verschiedene Labels haben: %1.</translation>
     </message>
     <message>
         <source>Never sent, because no target matches or relabelling drops it: %1.</source>

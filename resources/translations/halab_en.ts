@@ -504,6 +504,13 @@
             <numerusform>%n failures were simulated.</numerusform>
         </translation>
     </message>
+    <message numerus="yes">
+        <source>%n more rule|%n more rules</source>
+        <translation>
+            <numerusform>%n more rule</numerusform>
+            <numerusform>%n more rules</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>halab::app::Announcer</name>

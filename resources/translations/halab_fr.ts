@@ -12505,15 +12505,6 @@ en haute disponibilité</translation>
         <translation>%1 (certaines cibles)</translation>
     </message>
     <message>
-        <source>%1 of %2</source>
-        <comment>an alert of a job</comment>
-        <translation>%1 de %2</translation>
-    </message>
-    <message>
-        <source>all that come this far</source>
-        <translation>toutes celles qui arrivent ici</translation>
-    </message>
-    <message>
         <source>None. A route above takes them first, or keeps them out.</source>
         <translation>Aucune. Une route au-dessus les prend d’abord, ou les écarte.</translation>
     </message>
@@ -12534,8 +12525,81 @@ en haute disponibilité</translation>
         <translation>%1 règles sur la paire</translation>
     </message>
     <message>
-        <source>perhaps %1 (if the job has that metric)</source>
-        <translation>peut-être %1 (si le job a cette métrique)</translation>
+        <source>The job %1 has the address %2 already.</source>
+        <translation>Le job %1 a déjà l’adresse %2.</translation>
+    </message>
+    <message>
+        <source>Exporter</source>
+        <translation>Exporter</translation>
+    </message>
+    <message>
+        <source>By the port: %1</source>
+        <translation>D’après le port&#xa0;: %1</translation>
+    </message>
+    <message>
+        <source>Not chosen</source>
+        <translation>Non choisi</translation>
+    </message>
+    <message>
+        <source>It tells which rules can fire for these targets.</source>
+        <translation>Il indique quelles règles peuvent se déclencher pour ces cibles.</translation>
+    </message>
+    <message>
+        <source>Another exporter, or your own program</source>
+        <translation>Un autre exporter, ou votre programme</translation>
+    </message>
+    <message>
+        <source>This job exists. It gets these addresses, with their own labels.</source>
+        <translation>Ce job existe. Il reçoit ces adresses, avec leurs propres labels.</translation>
+    </message>
+    <message>
+        <source>no particular job</source>
+        <translation>sans job particulier</translation>
+    </message>
+    <message>
+        <source>the job %1</source>
+        <translation>du job %1</translation>
+    </message>
+    <message>
+        <source>the jobs %1</source>
+        <translation>des jobs %1</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n more rule|%n more rules</source>
+        <translation>
+            <numerusform>%n autre règle</numerusform>
+            <numerusform>%n autres règles</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Choose the exporter in the settings of %1. Until then, %2 may fire there.</source>
+        <translation>Choisissez l’exporter dans les réglages de %1. D’ici là, ces règles peuvent s’y déclencher&#xa0;: %2.</translation>
+    </message>
+    <message>
+        <source>Default route, if no other matches</source>
+        <translation>Route par défaut, si aucune autre ne correspond</translation>
+    </message>
+    <message>
+        <source>Default route</source>
+        <translation>Route par défaut</translation>
+    </message>
+    <message>
+        <source>all jobs</source>
+        <translation>de tous les jobs</translation>
+    </message>
+    <message>
+        <source>%1 of %2</source>
+        <comment>alerts, and their jobs</comment>
+        <translation>%1 %2</translation>
+    </message>
+    <message>
+        <source>perhaps %1 of %2</source>
+        <comment>alerts, and their jobs</comment>
+        <translation>peut-être %1 %2</translation>
+    </message>
+    <message>
+        <source>Evaluated only for some targets, because too many have different labels: %1.</source>
+        <translation>Évaluée pour certaines cibles seulement, car trop de cibles ont des labels différents&#xa0;: %1.</translation>
     </message>
     <message>
         <source>Never sent, because no target matches or relabelling drops it: %1.</source>
