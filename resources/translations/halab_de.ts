@@ -18668,6 +18668,10 @@ Zieh dann vom Punkt an einem Prometheus zu einem Alertmanager.</translation>
         <source>Run the commands in %1. You need:</source>
         <translation>Führe die Befehle in %1 aus. Du brauchst:</translation>
     </message>
+    <message>
+        <source>After saving, run these commands in the folder, with your secret in place of VALUE.</source>
+        <translation>Führe diese Befehle nach dem Speichern im Ordner aus, mit deinem Geheimnis anstelle von VALUE.</translation>
+    </message>
 </context>
 <context>
     <name>halab::app::ExportPage</name>

@@ -18668,6 +18668,10 @@ Tirez ensuite du point d’un Prometheus vers un Alertmanager.</translation>
         <source>Run the commands in %1. You need:</source>
         <translation>Lancez les commandes dans %1. Il vous faut&#xa0;:</translation>
     </message>
+    <message>
+        <source>After saving, run these commands in the folder, with your secret in place of VALUE.</source>
+        <translation>Après l&apos;enregistrement, lancez ces commandes dans le dossier, avec votre secret à la place de VALUE.</translation>
+    </message>
 </context>
 <context>
     <name>halab::app::ExportPage</name>

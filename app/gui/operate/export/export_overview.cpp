@@ -57,6 +57,9 @@ ExportOverview::ExportOverview(QWidget* parent)
     m_valuesSection = addSection({});
     m_valuesTitle = m_valuesSection->findChild<WrapLabel*>();
     m_valuesSection->layout()->addWidget(m_values = new MissingValueList(m_valuesSection));
+    m_valuesSection->layout()->addWidget(m_secretsHint = new WrapLabel(m_valuesSection));
+    m_secretsHint->setProperty("role", "muted");
+    m_secretsHint->setText(tr("After saving, run these commands in the folder, with your secret in place of VALUE."));
     m_installSection = addSection(tr("Install"));
     m_installSection->layout()->addWidget(m_folderLabel = new WrapLabel(m_installSection));
     m_folderLabel->setObjectName(QStringLiteral("exportFolder"));
@@ -77,6 +80,7 @@ void ExportOverview::setExport(const exports::ExportResult& exported)
     m_valuesTitle->setText(
         sanitizeLine(I18n::tr("Fill in %n value|Fill in %n values", nullptr, int(exported.missingValues.size()))));
     m_values->setValues(exported.missingValues);
+    m_secretsHint->setVisible(m_values->hasCommands());
     m_prerequisites->setText(runbookText("• " + joined(runbook.prerequisites, "\n• ")));
     m_prerequisites->setVisible(!runbook.prerequisites.empty());
     m_installation->setSteps(exported, runbook.installation);

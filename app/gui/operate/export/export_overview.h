@@ -32,7 +32,7 @@ private:
 
     ExportSummaryView* m_summary = nullptr;
     QWidget *m_valuesSection = nullptr, *m_installSection = nullptr, *m_verifySection = nullptr;
-    WrapLabel *m_valuesTitle = nullptr, *m_folderLabel = nullptr, *m_prerequisites = nullptr;
+    WrapLabel *m_valuesTitle = nullptr, *m_secretsHint = nullptr, *m_folderLabel = nullptr, *m_prerequisites = nullptr;
     MissingValueList* m_values = nullptr;
     VerificationList *m_installation = nullptr, *m_verification = nullptr;
 };

@@ -29,6 +29,11 @@ void MissingValueList::setValues(const std::vector<exports::MissingValue>& value
     updateRunbookRows(*this, m_rows, rows, [this](const Row& row) { return makeRow(row); });
 }
 
+bool MissingValueList::hasCommands() const
+{
+    return std::ranges::any_of(m_rows, [](const auto& entry) { return !entry.first.command.empty(); });
+}
+
 MissingValueList::Row MissingValueList::describeValue(const exports::MissingValue& value)
 {
     using Kind = exports::MissingValue::Kind;

@@ -15,6 +15,8 @@ public:
     explicit MissingValueList(QWidget* parent);
 
     void setValues(const std::vector<exports::MissingValue>& values);
+    /// Returns true if the list shows a command that writes a secret file.
+    bool hasCommands() const;
 
 Q_SIGNALS:
     /// Emitted for a value that the settings can supply.
