@@ -194,6 +194,12 @@ RootCause makeEmptyReceiverCause(const FindingContext& context, const Event& dec
         addLocation(context, out, route->location);
     if (context.finding.promise == drill::DrillPromise::Noticed)
         raiseSeverity(context, out, name);
+    const auto& setup = context.server(decision.node).alertmanager;
+    if (out.repair || !setup || setup->route.receiver.value != decision.fieldText("receiver") ||
+        lint::isDiscardReceiverName(setup->route.receiver.value))
+        return out;
+    if (const std::string receiver = replaceDefaultReceiver(context, out, decision.node); !receiver.empty())
+        out.advice = formatText(I18n::tr("Choose a default receiver that notifies somebody, such as %1."), {receiver});
     return out;
 }
 
@@ -354,6 +360,8 @@ std::optional<RootCause> detectLabelMismatch(const FindingContext& context)
         .advice = I18n::tr("Let all replicas send the same labels.")};
     addCheckFinding(context, out, {lint::replicaLabelInAlerts.id});
     dropAlertLabels(context, out, names);
+    if (!out.repair)
+        alignAlertLabels(context, out, *context.testAlert(), names);
     if (const deploy::AlertRule* alertRule = context.rule(node, context.testAlert()->name);
         alertRule != nullptr && out.locations.empty())
         addLocation(context, out, alertRule->location);

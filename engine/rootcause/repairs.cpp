@@ -13,6 +13,7 @@
 #include "settings/yaml_values.h"
 
 #include <algorithm>
+#include <array>
 #include <cassert>
 
 namespace halab::rootcause {
@@ -46,6 +47,50 @@ SourceLocation locationOfGroup(const deploy::DeployedServer& server, const deplo
             if (file.document.location.file == rule.location.file && yaml::memberText(&group, "name") == rule.group)
                 return deploy::locationOf(group, rule.location.file);
     return {};
+}
+
+/// Returns the edit that puts a rule with these `lines` into a group of `server` that has `rules: []`, or std::nullopt.
+std::optional<edit::TextEdit> fillEmptyGroup(
+    const FindingContext& context, const deploy::DeployedServer& server, const std::vector<std::string>& lines)
+{
+    for (const deploy::ServerFile& file : server.files)
+        for (const yaml::Node& group : yaml::itemsOf(file.document.root.get(), "groups"))
+            for (const auto& [key, value] : group.members) {
+                if (key.scalar != "rules" || !value.items.empty() || lines.empty())
+                    continue;
+                const SourceLocation location = deploy::locationOf(key, file.document.location.file);
+                const std::string newLine = "\n" + std::string(std::size_t(std::max(location.column, 1) - 1), ' ');
+                return context.view.files().replace(
+                    location, "rules: []", "rules:" + newLine + "- " + joined(lines, newLine + "  "));
+            }
+    return std::nullopt;
+}
+
+/// Returns the receivers of the Alertmanager `node` that get nothing but the heartbeat.
+std::set<std::string> findHeartbeatReceivers(const FindingContext& context, const std::string& node)
+{
+    const auto& sender = context.server(context.nodes(deploy::ServerKind::Prometheus).front()).prometheus;
+    const deploy::ServerFile* file = exports::mainConfigFile(context.server(node));
+    if (!sender || file == nullptr || !file->document.root)
+        return {};
+    return exports::findHeartbeatRouting(*file->document.root, *sender, exports::chooseHeartbeatName(*sender))
+        .receivers;
+}
+
+/// Returns the mappings of `server` whose `labels` go into `alert`: its rule, and the static group of its target. An
+/// entry is an empty location if the server has no such mapping.
+std::array<SourceLocation, 2> findLabelOwners(
+    const FindingContext& context, const std::string& node, const drill::DrillTestAlert& alert)
+{
+    std::array<SourceLocation, 2> out;
+    if (const deploy::AlertRule* rule = context.rule(node, alert.name))
+        out[0] = rule->location;
+    const auto isTarget = [&](const yaml::Node& address) { return address.scalar == alert.instance; };
+    if (const deploy::ScrapeJob* job = findScrapeJob(context.server(node), alert.job))
+        for (const yaml::Node& group : yaml::itemsOf(valueAt(context.server(node), job->location, "static_configs")))
+            if (std::ranges::any_of(yaml::itemsOf(&group, "targets"), isTarget))
+                out[1] = deploy::locationOf(group, job->location.file);
+    return out;
 }
 
 void addEdit(RootCause& cause, std::optional<edit::TextEdit> edit)
@@ -223,6 +268,61 @@ void dropAlertLabels(const FindingContext& context, RootCause& cause, const std:
             }
 }
 
+void alignAlertLabels(const FindingContext& context, RootCause& cause, const drill::DrillTestAlert& alert,
+    const std::set<std::string>& names)
+{
+    for (std::size_t part = 0; part < 2; ++part) {
+        const auto labelsOf = [&](const std::string& node) {
+            return valueAt(context.server(node), findLabelOwners(context, node, alert).at(part), "labels");
+        };
+        std::map<std::string, std::string> wanted; // The first replica that sets a label decides its value.
+        for (const std::string& node : alert.servers)
+            wanted.merge(yaml::stringMapOf(labelsOf(node)));
+        std::erase_if(wanted, [&](const auto& label) { return !names.contains(label.first); });
+        for (const std::string& node : alert.servers) {
+            const SourceLocation owner = findLabelOwners(context, node, alert).at(part);
+            const yaml::Node* labels = labelsOf(node);
+            std::vector<std::string> missing;
+            for (const auto& [name, value] : wanted) {
+                const yaml::Node* own = yaml::memberOf(labels, name);
+                if (own == nullptr) {
+                    missing.push_back(name + ": " + yaml::quoteInFlow(value));
+                    continue;
+                }
+                addLocation(context, cause, deploy::locationOf(*own, owner.file));
+                if (own->scalar != value)
+                    addEdit(cause, edit::newValue(*own, owner.file, value));
+            }
+            if (labels == nullptr && !missing.empty())
+                addEdit(cause, context.view.files().addMember(owner, "labels: {" + joined(missing) + "}"));
+            for (const std::string& member : labels != nullptr ? missing : std::vector<std::string>())
+                addEdit(cause, context.view.files().addMember(deploy::locationOf(*labels, owner.file), member));
+        }
+    }
+}
+
+std::string replaceDefaultReceiver(const FindingContext& context, RootCause& cause, const std::string& node)
+{
+    const auto& setup = context.server(node).alertmanager;
+    if (!setup)
+        return {};
+    const auto heartbeats = findHeartbeatReceivers(context, node);
+    const auto chosen = std::ranges::find_if(setup->receivers, [&](const deploy::DeployedReceiver& receiver) {
+        return !receiver.integrations.empty() && !heartbeats.contains(receiver.name.value);
+    });
+    if (chosen == setup->receivers.end())
+        return {};
+    for (const std::string& member : context.nodes(deploy::ServerKind::Alertmanager)) {
+        const deploy::DeployedServer& server = context.server(member);
+        for (const deploy::DeployedRoute* route :
+            server.alertmanager ? server.alertmanager->route.flattened() : std::vector<const deploy::DeployedRoute*>())
+            if (const auto* name = valueAt(server, route->location, "receiver");
+                name != nullptr && route->matchers.empty() && name->scalar == setup->route.receiver.value)
+                addEdit(cause, edit::newValue(*name, route->location.file, chosen->name.value));
+    }
+    return chosen->name.value;
+}
+
 void publishUdpPorts(const FindingContext& context, RootCause& cause)
 {
     for (const QuotedLocation& port : std::vector(cause.locations))
@@ -285,6 +385,8 @@ void copyRule(
         addEdit(cause,
             context.view.files().insertItem(
                 setup.alerts.front().location, context.view.files().linesOfItem(referenceRule->location)));
+    else
+        addEdit(cause, fillEmptyGroup(context, server, context.view.files().linesOfItem(referenceRule->location)));
 }
 
 void resetSendTimeouts(const FindingContext& context, RootCause& cause)
@@ -362,15 +464,11 @@ void shortenIntervals(const FindingContext& context, RootCause& cause, const dri
 
 std::string addSecondReceiver(const FindingContext& context, RootCause& cause, const std::string& node)
 {
-    const deploy::DeployedServer& sender = context.server(context.nodes(deploy::ServerKind::Prometheus).front());
-    const deploy::ServerFile* file = exports::mainConfigFile(context.server(node));
     const auto& setup = context.server(node).alertmanager;
     const auto labels = context.receivedLabels(node);
-    if (!setup || !sender.prometheus || file == nullptr || !file->document.root || labels.empty())
-        return {};
-    const auto heartbeats = exports::findHeartbeatRouting(
-        *file->document.root, *sender.prometheus, exports::chooseHeartbeatName(*sender.prometheus));
-    const auto second = exports::chooseSecondReceiver(*setup, labels, heartbeats.receivers);
+    const auto second = setup && !labels.empty()
+        ? exports::chooseSecondReceiver(*setup, labels, findHeartbeatReceivers(context, node))
+        : std::nullopt;
     if (!second)
         return {};
     for (const std::string& member : context.nodes(deploy::ServerKind::Alertmanager)) {

@@ -53,6 +53,12 @@ void raiseSeverity(const FindingContext& context, RootCause& cause, const std::s
 void raiseReceiverTimeout(const FindingContext& context, RootCause& cause, const Event& failure);
 /// Suggests that every Prometheus drop these external labels from its alerts. Discards any earlier edits of `cause`.
 void dropAlertLabels(const FindingContext& context, RootCause& cause, const std::set<std::string>& names);
+/// Suggests that the rule and the target of `alert` set the labels `names` to the same values on every Prometheus.
+void alignAlertLabels(const FindingContext& context, RootCause& cause, const drill::DrillTestAlert& alert,
+    const std::set<std::string>& names);
+/// Suggests that the default routes lead to the first receiver of the Alertmanager `node` that notifies people. Returns
+/// that receiver's name, or an empty string if there is none.
+std::string replaceDefaultReceiver(const FindingContext& context, RootCause& cause, const std::string& node);
 /// Adds suggested edits to `cause` that publish Compose ports for UDP as well as TCP. `cause.locations` must already
 /// point to the TCP entries in the `ports` lists.
 void publishUdpPorts(const FindingContext& context, RootCause& cause);

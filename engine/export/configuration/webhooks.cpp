@@ -61,7 +61,7 @@ bool isLabNodeUrl(const ExportPlan& plan, const std::string& url)
 Status removeUnusedLabReceivers(deploy::YamlEditor& file, const ExportPlan& plan)
 {
     const auto setup = deploy::readRoutes(file.root());
-    const auto isAtLab = [&](const deploy::DeployedIntegration& own) { return isLabReceiverUrl(plan, own.url.value); };
+    const auto isAtLab = [&](const deploy::DeployedIntegration& own) { return isLabNodeUrl(plan, own.url.value); };
     for (std::size_t i = setup.receivers.size(); i-- > 0;)
         if (const deploy::DeployedReceiver& receiver = setup.receivers[i]; !receiver.integrations.empty() &&
             std::ranges::all_of(receiver.integrations, isAtLab) && !setup.route.namesReceiver(receiver.name.value))

@@ -2,6 +2,7 @@
 
 #include "base/i18n.h"
 #include "base/text.h"
+#include "base/url.h"
 #include "deploy/setups.h"
 #include "explain/weekly_schedule.h"
 #include "lint/rule_table.h"
@@ -120,6 +121,19 @@ std::set<const deploy::DeployedRoute*> findReachedRoutes(const RoutingSubject& s
     return out;
 }
 
+/// Returns true if `receiver` belongs to a design, and notifies only nodes that run in the lab. Without a route, the
+/// export leaves it out.
+bool isLabReceiverOfDesign(const deploy::Deployment& deployment, const deploy::DeployedReceiver& receiver)
+{
+    const auto isAtLabNode = [&](const deploy::DeployedIntegration& integration) {
+        const auto url = parseUrl(integration.url.value);
+        return url &&
+            std::ranges::any_of(deployment.serversOfKind(deploy::ServerKind::Other),
+                [&](const deploy::DeployedServer* node) { return node->name == url->host; });
+    };
+    return deployment.hasRealIntervals && std::ranges::all_of(receiver.integrations, isAtLabNode);
+}
+
 void checkReceiverUnreached(const DeploymentView& view, RuleReporter& report)
 {
     if (!wereAllRulesRead(view.deployment()))
@@ -137,11 +151,11 @@ void checkReceiverUnreached(const DeploymentView& view, RuleReporter& report)
             const std::string& name = receiver.name.value;
             const auto route = std::ranges::find_if(subject.routes,
                 [&](const deploy::DeployedRoute* candidate) { return candidate->receiver.value == name; });
-            if (route == subject.routes.end())
-                candidates.emplace_back(name, receiver.name.location, I18n::tr("No route leads to the receiver %1."));
-            else
+            if (route != subject.routes.end())
                 candidates.emplace_back(
                     name, (*route)->location, I18n::tr("No alerting rule in these files reaches the receiver %1."));
+            else if (!isLabReceiverOfDesign(view.deployment(), receiver))
+                candidates.emplace_back(name, receiver.name.location, I18n::tr("No route leads to the receiver %1."));
         }
     });
     for (const auto& [name, location, message] : candidates)
