@@ -27,6 +27,10 @@ private Q_SLOTS:
         row("seq and braces",
             "for n in $(seq 2); do for m in {a,b}; do docker run --name p$n$m prom/prometheus; done; done", "kind",
             {"p1a: P", "p1b: P", "p2a: P", "p2b: P"});
+        row("long loops that only retry",
+            "ready() { for _ in $(seq 900); do a; b; c; d; e; f; g; sleep 1; done; }\n"
+            "for n in 1 2 3 4; do docker run --name p$n prom/prometheus; ready; done",
+            "kind", {"p1: P", "p2: P", "p3: P", "p4: P"});
         row("a function",
             "start() {\n  local name=$1; shift_me=1\n  docker run --name \"$name\" prom/prometheus --a=\"$2\"\n}\n"
             "start p 'x y'\nstart q",

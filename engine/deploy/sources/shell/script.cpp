@@ -131,6 +131,19 @@ private:
         return out;
     }
 
+    /// Returns true if the loop with this `body` waits between its attempts, and does not read its variable `name`.
+    bool isRetryLoop(TokenRange body, const std::string& name) const
+    {
+        bool sleeps = false;
+        for (std::size_t i = body.begin; i < body.end; ++i) {
+            const std::string& text = m_tokens[i].text;
+            if (text.find("$" + name) != std::string::npos || text.find("${" + name) != std::string::npos)
+                return false;
+            sleeps = sleeps || m_tokens[i].isWord("sleep");
+        }
+        return sleeps;
+    }
+
     std::size_t runForLoop(std::size_t i, std::size_t end)
     {
         const auto done = findClosingKeyword(i, end, {"for", "while", "until"}, "done");
@@ -143,7 +156,14 @@ private:
             runUnknownLoop({.begin = i, .end = body}, {.begin = body, .end = done}, {name});
             return done + 1;
         }
-        for (const SourceValue& word : expand({.begin = i + 3, .end = listEnd})) {
+        constexpr std::size_t unrolledRetriesMax = 50;
+        const auto words = expand({.begin = i + 3, .end = listEnd});
+        // Following each attempt would use up the limit on commands.
+        if (words.size() > unrolledRetriesMax && isRetryLoop({.begin = body, .end = done}, name)) {
+            runUnknownLoop({}, {.begin = body, .end = done}, {name});
+            return done + 1;
+        }
+        for (const SourceValue& word : words) {
             if (--m_remainingCommands <= 0)
                 break;
             m_state.variables[name] = {word};
