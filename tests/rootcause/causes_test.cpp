@@ -118,6 +118,8 @@ std::vector<Flaw> flaws()
             "    - targets: [horn-east:9093, horn-west:9093]"},
         {"replica label", "", relabel + drop, "", {}, DrillPromise::Once, "labels-differ", "east/prometheus.yml",
             "  alert_relabel_configs: [{regex: side, action: labeldrop}]"},
+        {"label of a rule", "west", "labels: {severity: page}", "labels: {severity: page, site: b}", {},
+            DrillPromise::Once, "labels-differ", "west/mill.yml: labels:", "    labels: {site: b, severity: page}"},
         {"two groupings", "west", "[alertname]", "[alertname, job]", {}, DrillPromise::Once, "routes-differ",
             "west/horn.yml"},
         {"send timeout", "", "timeout: 10s", "timeout: 6m", {{.kind = FailureKind::Pause, .names = {"horn-east"}}},
@@ -328,6 +330,18 @@ private Q_SLOTS:
             replaceAll(texts[side + "/prometheus.yml"], "horn-east:9093, horn-west:9093", "horn-" + side + ":9093");
         }
         QCOMPARE(causes_test::causeOfDuplicate(texts, {}), std::string("labels-differ"));
+    }
+
+    void copiesRuleIntoEmptyGroup()
+    {
+        auto texts = causes_test::pairTexts();
+        texts["west/mill.yml"] = "groups:\n- name: mill\n  rules: []\n";
+        replaceAll(texts["west/prometheus.yml"], "- own.yml\n", "");
+        rootcause::DeploymentDrill drill(rootcause::makeDrillInput(deploy::readDeployment(texts)).value(),
+            causes_test::optionsFor(causes_test::flaws().front()));
+        drill.finish();
+        const auto cause = drill.result().causes.at(0);
+        QVERIFY2(cause.isAdviceProven() && cause.repair->hasEdits(), causes_test::formatCause(cause).c_str());
     }
 
     void proposesSecondReceiverForFailedNotifications()
