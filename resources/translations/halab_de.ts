@@ -13976,6 +13976,10 @@ hochverfügbar</translation>
         <source>No server is left that could report the failure, and no service outside expects a regular heartbeat.</source>
         <translation>Kein Server bleibt übrig, der den Ausfall melden könnte, und kein Dienst außerhalb erwartet einen regelmäßigen Heartbeat.</translation>
     </message>
+    <message>
+        <source>Choose a default receiver that notifies somebody, such as %1.</source>
+        <translation>Wähle einen Standardempfänger, der jemanden benachrichtigt, etwa %1.</translation>
+    </message>
 </context>
 <context>
     <name>InspectorPages</name>

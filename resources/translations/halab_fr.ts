@@ -13976,6 +13976,10 @@ en haute disponibilité</translation>
         <source>No server is left that could report the failure, and no service outside expects a regular heartbeat.</source>
         <translation>Il ne reste aucun serveur pour signaler la panne, et aucun service extérieur n&apos;attend un signal de vie régulier.</translation>
     </message>
+    <message>
+        <source>Choose a default receiver that notifies somebody, such as %1.</source>
+        <translation>Choisissez un destinataire par défaut qui notifie quelqu’un, par exemple %1.</translation>
+    </message>
 </context>
 <context>
     <name>InspectorPages</name>
