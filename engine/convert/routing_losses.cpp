@@ -113,7 +113,8 @@ std::vector<RoutingLoss> findRoutingLosses(const AlertRouting& before, const Ale
                 compare(i, k, receiversOfRule(after, *rule, std::nullopt));
             else
                 for (const std::size_t successor : successors[*targets])
-                    compare(i, k, receiversOfRule(after, *rule, successor));
+                    if (rule->isComplete || std::ranges::count(rule->alerts, successor, &RoutedAlert::targets) > 0)
+                        compare(i, k, receiversOfRule(after, *rule, successor));
         }
     }
     std::vector<RoutingLoss> out;

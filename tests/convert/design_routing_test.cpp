@@ -287,6 +287,23 @@ private Q_SLOTS:
         }
     }
 
+    void routeTestsOfManyTargetsCoverEachRuleAndTeam()
+    {
+        auto design = makeDesign({"receiver +;name=web;matchers=team=web", "rule +;preset=MemoryLow"});
+        QString job = "scrape_configs:\n- job_name: fleet\n  static_configs:\n";
+        for (int i = 0; i < 600; ++i)
+            job += QStringLiteral("  - {targets: ['h%1.org:9100'], labels: {host: h%1, team: %2}}\n")
+                       .arg(i)
+                       .arg(i < 599 ? "db" : "web");
+        test::typeIntoFiles(design, "scrape_configs:\n=>" + job);
+        const auto exported = exports::exportDeployment(
+            convert::makeDesignDeployment(design, "/lab"), *exports::findExportTarget("compose"), {});
+        const QString text = edit::textOf(exported.value().file("tests/routes.txt")->lines).c_str();
+        QVERIFY(text.contains("The others are not tested."));
+        for (const char* rule : {"InstanceDown", "MemoryLow"})
+            QCOMPARE(text.split(u'\n').filter(rule).filter("h599").filter("expect web ").size(), 1);
+    }
+
     void missingLinkIsAnError()
     {
         auto design = makeDesign();

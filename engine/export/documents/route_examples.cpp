@@ -42,15 +42,19 @@ std::vector<model::Labels> listExampleAlerts(const AlertingSetup& exported, cons
             labels.set(model::alertNameLabel, "Example");
         out.push_back(std::move(labels));
     }
-    std::multimap<std::size_t, const model::Labels*> alertsByRank;
-    std::map<model::Labels, std::size_t> counts;
-    for (const RoutedRule& rule : routing.rules)
+    std::multimap<std::pair<bool, std::size_t>, const model::Labels*> alertsByRank;
+    for (const RoutedRule& rule : routing.rules) {
+        std::map<std::pair<std::string, std::vector<std::size_t>>, std::size_t> counts;
+        std::set<model::Labels> kinds;
         for (const RoutedAlert& alert : rule.alerts)
             for (const model::Labels& labels : alert.delivery.alerts) {
                 model::Labels kind = labels;
                 kind.remove("instance");
-                alertsByRank.emplace(counts[kind]++, &labels);
+                const bool isRepeated = !kinds.insert(std::move(kind)).second;
+                const std::size_t rank = counts[{routing.jobOf(alert), alert.rows}]++;
+                alertsByRank.emplace(std::pair(isRepeated && rank > 0, rank), &labels);
             }
+    }
     for (const auto& [rank, labels] : alertsByRank)
         out.push_back(*labels);
     return out;

@@ -19,8 +19,9 @@ struct RouteExample {
     std::vector<std::string> receivers;
 };
 
-/// Returns the labels of one made-up alert for each route, and then those of each alert in `routing`. The alerts that
-/// differ from an earlier one only in their instance come last.
+/// Returns the labels of one made-up alert for each route, and then those of each alert in `routing`. Each rule, job
+/// and route has one alert before any has a second. Those that differ from an earlier one only in their instance come
+/// last.
 std::vector<model::Labels> listExampleAlerts(const AlertingSetup& exported, const AlertRouting& routing);
 
 /// Reads the routes of one entry of `plan.alertmanager.files`.

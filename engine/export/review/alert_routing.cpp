@@ -12,7 +12,7 @@ namespace halab::exports {
 namespace {
 
 /// Limits on the product of rules and classes of targets: in all, and for TargetDetail::EachTarget.
-constexpr std::size_t routedAlertsMax = 100'000, singleTargetAlertsMax = 3'000;
+constexpr std::size_t routedAlertsMax = 30'000, singleTargetAlertsMax = 3'000;
 
 /// Returns the last route if it only repeats the root route, or nullptr. The forms add it after `continue: true`.
 const deploy::DeployedRoute* findFallbackRoute(const deploy::DeployedRoute& root)
@@ -44,13 +44,14 @@ public:
         const MonitoredTargets targets(m_setup, listSeparatingMatchers(conditions, detail));
         m_out.targets = targets.classes();
         m_out.jobsWithoutExporter = targets.listJobsWithoutExporter();
+        const std::size_t classesMax = routedAlertsMax / std::clamp<std::size_t>(rules.size(), 1, routedAlertsMax);
         std::map<std::string, std::size_t> indexByName;
         for (std::size_t i = 0; i < rules.size(); ++i) {
             const auto [entry, isNew] = indexByName.try_emplace(rules[i]->title, m_out.rules.size());
             if (isNew)
                 m_out.rules.push_back({.name = rules[i]->title, .isAdded = rules[i]->isAdded});
             for (const deploy::AlertCondition& condition : conditions[i])
-                addAlerts(*rules[i], condition, targets, routedAlertsMax / rules.size(), m_out.rules[entry->second]);
+                addAlerts(*rules[i], condition, targets, classesMax, m_out.rules[entry->second]);
         }
         explainUnreachedRoutes();
         return std::move(m_out);
@@ -131,9 +132,8 @@ private:
             });
         out.isExact = out.isExact && !isRecorded && (condition.isExact() || !condition.selectsSeries());
         auto found = targets.findTargetsOf(rule, condition, isRecorded);
-        if (found.size() > std::max<std::size_t>(classesMax, 1)) {
-            std::ranges::stable_partition(found, &RuleTargets::isLikely);
-            found.resize(std::max<std::size_t>(classesMax, 1));
+        if (found.size() > classesMax) {
+            found = sampleTargets(std::move(found), classesMax);
             out.isComplete = false;
         }
         for (const RuleTargets& entry : found)
@@ -142,6 +142,19 @@ private:
             condition.selectsTargets() && !condition.firesWithoutSeries() && !isRecorded && !rule.isAdded;
         if (found.empty() && !(needsTargets && std::ranges::all_of(rule.senders, &AlertSender::areTargetLabelsKnown)))
             add({.targets = std::nullopt}, {}, rule.senders);
+    }
+
+    /// Returns `count` of the classes. It begins with one for each job and each combination of routes' labels.
+    std::vector<RuleTargets> sampleTargets(std::vector<RuleTargets> found, std::size_t count)
+    {
+        if (m_rankByClass.empty()) {
+            std::map<std::pair<std::string, std::string>, std::size_t> counts;
+            for (const deploy::TargetClass& targets : m_out.targets)
+                m_rankByClass.push_back(counts[{targets.job, m_setup.routingKeyOf(targets.labels)}]++);
+        }
+        std::ranges::stable_sort(found, {}, [&](const RuleTargets& targets) { return m_rankByClass[targets.index]; });
+        found.resize(count);
+        return found;
     }
 
     void explainUnreachedRoutes()
@@ -177,6 +190,7 @@ private:
     /// Each route with its row, by its number in AlertDelivery::routes.
     std::vector<std::pair<const deploy::DeployedRoute*, std::size_t>> m_routes;
     std::set<const deploy::DeployedRoute*> m_reached;
+    std::vector<std::size_t> m_rankByClass; ///< Filled by sampleTargets().
 };
 
 } // namespace

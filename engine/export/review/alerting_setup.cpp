@@ -77,13 +77,6 @@ void addSentAlerts(
     out.insert(sent.begin(), sent.end());
 }
 
-void collectRouteMatchers(const deploy::DeployedRoute& route, std::vector<model::Matcher>& out)
-{
-    out.insert(out.end(), route.matchers.begin(), route.matchers.end());
-    for (const deploy::DeployedRoute& child : route.routes)
-        collectRouteMatchers(child, out);
-}
-
 void collectRouteExamples(
     const deploy::DeployedRoute& route, std::vector<model::Matcher> matchers, std::set<model::Labels>& out)
 {
@@ -181,9 +174,11 @@ std::vector<const DeployedRule*> AlertingSetup::listAlertingRules() const
 void AlertingSetup::addRouter(const deploy::DeployedServer& server)
 {
     Router& router = m_routers.emplace_back(Router{.server = &server, .setup = &*server.alertmanager});
-    for (const deploy::DeployedRoute* route : router.setup->route.flattened())
+    for (const deploy::DeployedRoute* route : router.setup->route.flattened()) {
         router.indexByRoute.emplace(route, router.indexByRoute.size());
-    collectRouteMatchers(router.setup->route, m_routeMatchers);
+        for (const model::Matcher& matcher : route->matchers)
+            m_matchedLabels[matcher.name()].matchers.push_back(matcher);
+    }
     const alertmanager::Traits& release = server.alertmanagerRelease();
     auto config = alertmanager::loadConfig(mainConfigFile(server)->document.text, {}, release);
     if (!config)
@@ -203,8 +198,19 @@ const std::vector<DeployedRule>& AlertingSetup::rulesNamed(const std::string& na
 std::string AlertingSetup::routingKeyOf(const model::Labels& alert) const
 {
     std::string out;
-    for (const model::Matcher& matcher : m_routeMatchers)
-        out += matcher.matches(alert) ? '1' : '0';
+    for (const auto& [name, label] : m_matchedLabels) {
+        const std::string_view value = alert.get(name);
+        auto key = label.keysByValue.find(value);
+        if (key == label.keysByValue.end()) {
+            std::string results;
+            for (const model::Matcher& matcher : label.matchers)
+                results += matcher.matches(value) ? '1' : '0';
+            const auto shared =
+                label.keysByResults.try_emplace(results, std::to_string(label.keysByResults.size()) + ",");
+            key = label.keysByValue.emplace(value, shared.first->second).first;
+        }
+        out += key->second;
+    }
     return out;
 }
 

@@ -95,6 +95,13 @@ private:
         mutable std::map<std::string, std::vector<const deploy::DeployedRoute*>> routesByKey = {};
     };
 
+    /// The routes' matchers for one label.
+    struct MatchedLabel {
+        std::vector<model::Matcher> matchers;
+        /// Caches a short key for each value. Values that all matchers treat alike share it.
+        mutable std::map<std::string, std::string, std::less<>> keysByValue, keysByResults;
+    };
+
     void addRouter(const deploy::DeployedServer& server);
     /// `firstRoute` is the number of the router's root in AlertDelivery::routes.
     void route(const Router& router, std::size_t firstRoute, AlertDelivery& delivery) const;
@@ -105,7 +112,7 @@ private:
     std::map<RuleText, std::size_t> m_indexByRule; ///< Into the rule's list in m_rulesByName.
     std::vector<std::pair<std::string, std::size_t>> m_alertingRules; ///< Their names, and their indices as above.
     std::vector<Router> m_routers;
-    std::vector<model::Matcher> m_routeMatchers;
+    std::map<std::string, MatchedLabel> m_matchedLabels; ///< By name.
 };
 
 /// Returns the labels that the result of the rule's expression has, as far as its text shows them.

@@ -142,8 +142,10 @@ private:
     AlertVerdict compareEachTarget(const DeployedRule& rule, const DeployedRule& counterpart) const
     {
         AlertVerdict out;
+        std::set<std::pair<std::set<std::size_t>, std::string>> compared;
         for (const RoutedAlert& alert : m_inputRouting.findRule(rule.title)->alerts)
-            if (alert.isLikely && alert.targets)
+            if (alert.isLikely && alert.targets &&
+                compared.emplace(alert.delivery.routes, m_exported.routingKeyOf(alert.series)).second)
                 compareDeliveries(
                     m_input.deliver(rule, alert.series), m_exported.deliver(counterpart, alert.series), out);
         return out;
