@@ -6,6 +6,7 @@
 #include "export/documents/promtool_features.h"
 #include "export/documents/route_examples.h"
 #include "export/targets/writers.h"
+#include "settings/yaml_values.h"
 
 #include <algorithm>
 #include <set>
@@ -83,14 +84,15 @@ constexpr std::string_view routeTestsHeader =
 )";
 
 /// An alert keeps all its labels, so that the tests also notice a new route that reads one of them. The exception is a
-/// value that the user has yet to fill in.
+/// placeholder, which the user would have to fill in here, too.
 std::string renderRouteTests(const ExportPlan& plan, const ConfigFiles& files, const std::vector<model::Labels>& alerts,
     const std::vector<MissingValue>& missingValues)
 {
     const auto isFinal = [&](std::string_view value) {
-        return value.find(secretPlaceholder) == std::string_view::npos &&
+        return value.find(secretPlaceholder) == std::string_view::npos && !deploy::isTemplate(value) &&
             std::ranges::none_of(missingValues, [&](const MissingValue& missing) {
-                return !missing.text.empty() && value.find(missing.text) != std::string_view::npos;
+                return missing.kind == MissingValue::Kind::MachineAddress &&
+                    value.find(missing.text) != std::string_view::npos;
             });
     };
     auto examples = routeExampleAlerts(readPlannedRoutes(plan, files), alerts, routeTestsMax + 1, isFinal);
