@@ -49,8 +49,24 @@ std::optional<RootCause> detectAlertPathCause(const FindingContext& context)
         const auto labelCause = detectLabelMismatch(context);
         return labelCause ? labelCause : detectNotFiring(context);
     }
-    if (promise != InTime)
-        return detectMissingNotification(context);
+    // Looks for Alertmanagers that could have notified by `until`, had they received the alert.
+    const auto detectUnsuppliedAlertmanager = [&](Duration until) {
+        NodeNameList withoutAlert = alertmanagers;
+        for (const Event* event : context.trace.eventsOfKind(kind::alertReceived, context.windowStart, until))
+            std::erase(withoutAlert, event->node);
+        return withoutAlert.empty() || firing.empty() ? std::nullopt
+                                                      : detectUndeliveredAlert(context, firing, withoutAlert);
+    };
+    if (promise != InTime) {
+        // If one Alertmanager is cut off from its receiver, the question is why no other one notified.
+        const bool isSenderCutOff = std::ranges::any_of(context.finding.run.failures, [&](const auto& failure) {
+            return failure.kind == drill::DrillFailure::Kind::Cut &&
+                containsValue(alertmanagers, failure.names.front()) &&
+                !containsValue(alertmanagers, failure.names.back());
+        });
+        const auto undelivered = isSenderCutOff ? detectUnsuppliedAlertmanager(context.windowEnd) : std::nullopt;
+        return undelivered ? undelivered : detectMissingNotification(context);
+    }
     for (const auto detector :
         {detectLateNotification, detectPrometheusRestart, detectSlowReplica, detectMissingNotification})
         if (auto out = detector(context))
@@ -60,12 +76,7 @@ std::optional<RootCause> detectAlertPathCause(const FindingContext& context)
     if (context.nodes(deploy::ServerKind::Alertmanager).size() == 1 && start != nullptr &&
         TraceQuery::timeOf(*start) >= context.finding.run.failureStart)
         return detectNoSurvivor(context, deploy::ServerKind::Alertmanager);
-    NodeNameList withoutAlert = alertmanagers; // These could have notified in time, had they received the alert.
-    for (const Event* event :
-        context.trace.eventsOfKind(kind::alertReceived, context.windowStart, context.finding.violationAt))
-        std::erase(withoutAlert, event->node);
-    const auto undelivered =
-        withoutAlert.empty() || firing.empty() ? std::nullopt : detectUndeliveredAlert(context, firing, withoutAlert);
+    const auto undelivered = detectUnsuppliedAlertmanager(context.finding.violationAt);
     return undelivered ? undelivered : detectLongIntervals(context);
 }
 
