@@ -13980,6 +13980,10 @@ hochverfügbar</translation>
         <source>Choose a default receiver that notifies somebody, such as %1.</source>
         <translation>Wähle einen Standardempfänger, der jemanden benachrichtigt, etwa %1.</translation>
     </message>
+    <message>
+        <source>Otherwise an alert could wait for minutes in the group of another alert that has just notified.</source>
+        <translation>Sonst könnte ein Alarm minutenlang in der Gruppe eines anderen Alarms warten, die gerade benachrichtigt hat.</translation>
+    </message>
 </context>
 <context>
     <name>InspectorPages</name>
@@ -20755,6 +20759,81 @@ Firing: Alarme, die in Prometheus gerade firing sind.</translation>
     </message>
 </context>
 <context>
+    <name>halab::app::LiveVerdict</name>
+    <message>
+        <source>! failure loses all alerts</source>
+        <translation>! Ausfall verliert alle Alarme</translation>
+    </message>
+    <message>
+        <source>! failure loses alerts</source>
+        <translation>! Ausfall verliert Alarme</translation>
+    </message>
+    <message>
+        <source>! failure delays alerts</source>
+        <translation>! Ausfall verzögert Alarme</translation>
+    </message>
+    <message>
+        <source>! failure goes unnoticed</source>
+        <translation>! Ausfall bleibt unbemerkt</translation>
+    </message>
+    <message>
+        <source>! failure sends wrong notifications</source>
+        <translation>! Ausfall sendet falsche Meldungen</translation>
+    </message>
+    <message>
+        <source>Simulate failures</source>
+        <translation>Ausfälle simulieren</translation>
+    </message>
+    <message>
+        <source>Judge the cluster now, and again after each edit</source>
+        <translation>Den Cluster jetzt und nach jeder Änderung beurteilen</translation>
+    </message>
+    <message>
+        <source>Show all</source>
+        <translation>Alle zeigen</translation>
+    </message>
+    <message>
+        <source>Show the table of all simulated failures</source>
+        <translation>Die Tabelle aller simulierten Ausfälle zeigen</translation>
+    </message>
+    <message>
+        <source>Try more</source>
+        <translation>Mehr probieren</translation>
+    </message>
+    <message>
+        <source>Try each failure at each moment that matters, as halab drill does (Ctrl+D)</source>
+        <translation>Jeden Ausfall zu jedem wichtigen Zeitpunkt probieren, wie halab drill (Strg+D)</translation>
+    </message>
+    <message>
+        <source>Simulating failures…</source>
+        <translation>Ausfälle werden simuliert…</translation>
+    </message>
+    <message>
+        <source>No failure was simulated yet.</source>
+        <translation>Es wurde noch kein Ausfall simuliert.</translation>
+    </message>
+    <message>
+        <source>Looking for the causes…</source>
+        <translation>Die Ursachen werden gesucht…</translation>
+    </message>
+    <message>
+        <source>%1 of %2 runs are done.</source>
+        <translation>%1 von %2 Läufen sind fertig.</translation>
+    </message>
+    <message>
+        <source>Watch it</source>
+        <translation>Ansehen</translation>
+    </message>
+    <message>
+        <source>Fix it</source>
+        <translation>Beheben</translation>
+    </message>
+    <message>
+        <source>A running cluster cannot get this fix. Change your files.</source>
+        <translation>Ein laufender Cluster kann diese Korrektur nicht bekommen. Ändere deine Dateien.</translation>
+    </message>
+</context>
+<context>
     <name>halab::app::LoadedConfigPage</name>
     <message>
         <source>Configuration</source>
@@ -24459,6 +24538,44 @@ Klicke, um die Verbindung zu trennen, wiederherzustellen oder zu verlangsamen</t
     </message>
 </context>
 <context>
+    <name>halab::app::VerdictRows</name>
+    <message>
+        <source>If this fails</source>
+        <translation>Wenn dies ausfällt</translation>
+    </message>
+    <message>
+        <source>Today</source>
+        <translation>Heute</translation>
+    </message>
+    <message>
+        <source>As a pair</source>
+        <translation>Als Paar</translation>
+    </message>
+</context>
+<context>
+    <name>halab::app::VerdictView</name>
+    <message>
+        <source>Looking for the cause…</source>
+        <translation>Die Ursache wird gesucht…</translation>
+    </message>
+    <message>
+        <source>Fix: %1</source>
+        <translation>Abhilfe: %1</translation>
+    </message>
+    <message>
+        <source>Fix it</source>
+        <translation>Beheben</translation>
+    </message>
+    <message>
+        <source>Watch it</source>
+        <translation>Ansehen</translation>
+    </message>
+    <message>
+        <source>Show the line</source>
+        <translation>Zeile zeigen</translation>
+    </message>
+</context>
+<context>
     <name>halab::app::VerificationList</name>
     <message>
         <source>On %1</source>
@@ -24730,119 +24847,6 @@ Klicke, um die Verbindung zu trennen, wiederherzustellen oder zu verlangsamen</t
     <message>
         <source>The cluster starts again. You lose the changes that you have not saved.</source>
         <translation>Der Cluster startet neu. Deine ungespeicherten Änderungen gehen verloren.</translation>
-    </message>
-</context>
-<context>
-    <name>halab::app::VerdictRows</name>
-    <message>
-        <source>If this fails</source>
-        <translation>Wenn dies ausfällt</translation>
-    </message>
-    <message>
-        <source>Today</source>
-        <translation>Heute</translation>
-    </message>
-    <message>
-        <source>As a pair</source>
-        <translation>Als Paar</translation>
-    </message>
-</context>
-<context>
-    <name>halab::app::VerdictView</name>
-    <message>
-        <source>Looking for the cause…</source>
-        <translation>Die Ursache wird gesucht…</translation>
-    </message>
-    <message>
-        <source>Fix: %1</source>
-        <translation>Abhilfe: %1</translation>
-    </message>
-    <message>
-        <source>Fix it</source>
-        <translation>Beheben</translation>
-    </message>
-    <message>
-        <source>Watch it</source>
-        <translation>Ansehen</translation>
-    </message>
-    <message>
-        <source>Show the line</source>
-        <translation>Zeile zeigen</translation>
-    </message>
-</context>
-<context>
-    <name>halab::app::LiveVerdict</name>
-    <message>
-        <source>! failure loses all alerts</source>
-        <translation>! Ausfall verliert alle Alarme</translation>
-    </message>
-    <message>
-        <source>! failure loses alerts</source>
-        <translation>! Ausfall verliert Alarme</translation>
-    </message>
-    <message>
-        <source>! failure delays alerts</source>
-        <translation>! Ausfall verzögert Alarme</translation>
-    </message>
-    <message>
-        <source>! failure goes unnoticed</source>
-        <translation>! Ausfall bleibt unbemerkt</translation>
-    </message>
-    <message>
-        <source>! failure sends wrong notifications</source>
-        <translation>! Ausfall sendet falsche Meldungen</translation>
-    </message>
-    <message>
-        <source>Simulate failures</source>
-        <translation>Ausfälle simulieren</translation>
-    </message>
-    <message>
-        <source>Judge the cluster now, and again after each edit</source>
-        <translation>Den Cluster jetzt und nach jeder Änderung beurteilen</translation>
-    </message>
-    <message>
-        <source>Show all</source>
-        <translation>Alle zeigen</translation>
-    </message>
-    <message>
-        <source>Show the table of all simulated failures</source>
-        <translation>Die Tabelle aller simulierten Ausfälle zeigen</translation>
-    </message>
-    <message>
-        <source>Try more</source>
-        <translation>Mehr probieren</translation>
-    </message>
-    <message>
-        <source>Try each failure at each moment that matters, as halab drill does (Ctrl+D)</source>
-        <translation>Jeden Ausfall zu jedem wichtigen Zeitpunkt probieren, wie halab drill (Strg+D)</translation>
-    </message>
-    <message>
-        <source>Simulating failures…</source>
-        <translation>Ausfälle werden simuliert…</translation>
-    </message>
-    <message>
-        <source>No failure was simulated yet.</source>
-        <translation>Es wurde noch kein Ausfall simuliert.</translation>
-    </message>
-    <message>
-        <source>Looking for the causes…</source>
-        <translation>Die Ursachen werden gesucht…</translation>
-    </message>
-    <message>
-        <source>%1 of %2 runs are done.</source>
-        <translation>%1 von %2 Läufen sind fertig.</translation>
-    </message>
-    <message>
-        <source>Watch it</source>
-        <translation>Ansehen</translation>
-    </message>
-    <message>
-        <source>Fix it</source>
-        <translation>Beheben</translation>
-    </message>
-    <message>
-        <source>A running cluster cannot get this fix. Change your files.</source>
-        <translation>Ein laufender Cluster kann diese Korrektur nicht bekommen. Ändere deine Dateien.</translation>
     </message>
 </context>
 </TS>

@@ -13980,6 +13980,10 @@ en haute disponibilité</translation>
         <source>Choose a default receiver that notifies somebody, such as %1.</source>
         <translation>Choisissez un destinataire par défaut qui notifie quelqu’un, par exemple %1.</translation>
     </message>
+    <message>
+        <source>Otherwise an alert could wait for minutes in the group of another alert that has just notified.</source>
+        <translation>Sinon, une alerte pourrait attendre des minutes dans le groupe d&apos;une autre alerte qui vient de notifier.</translation>
+    </message>
 </context>
 <context>
     <name>InspectorPages</name>
@@ -20755,6 +20759,81 @@ Firing : alertes actuellement firing dans Prometheus.</translation>
     </message>
 </context>
 <context>
+    <name>halab::app::LiveVerdict</name>
+    <message>
+        <source>! failure loses all alerts</source>
+        <translation>! sa panne perd toutes les alertes</translation>
+    </message>
+    <message>
+        <source>! failure loses alerts</source>
+        <translation>! sa panne perd des alertes</translation>
+    </message>
+    <message>
+        <source>! failure delays alerts</source>
+        <translation>! sa panne retarde des alertes</translation>
+    </message>
+    <message>
+        <source>! failure goes unnoticed</source>
+        <translation>! la panne passe inaperçue</translation>
+    </message>
+    <message>
+        <source>! failure sends wrong notifications</source>
+        <translation>! la panne envoie de fausses notifications</translation>
+    </message>
+    <message>
+        <source>Simulate failures</source>
+        <translation>Simuler les pannes</translation>
+    </message>
+    <message>
+        <source>Judge the cluster now, and again after each edit</source>
+        <translation>Juger le cluster maintenant, puis après chaque modification</translation>
+    </message>
+    <message>
+        <source>Show all</source>
+        <translation>Tout afficher</translation>
+    </message>
+    <message>
+        <source>Show the table of all simulated failures</source>
+        <translation>Afficher le tableau de toutes les pannes simulées</translation>
+    </message>
+    <message>
+        <source>Try more</source>
+        <translation>Essayer plus</translation>
+    </message>
+    <message>
+        <source>Try each failure at each moment that matters, as halab drill does (Ctrl+D)</source>
+        <translation>Essayer chaque panne à chaque moment qui compte, comme halab drill (Ctrl+D)</translation>
+    </message>
+    <message>
+        <source>Simulating failures…</source>
+        <translation>Simulation des pannes…</translation>
+    </message>
+    <message>
+        <source>No failure was simulated yet.</source>
+        <translation>Aucune panne n&apos;a encore été simulée.</translation>
+    </message>
+    <message>
+        <source>Looking for the causes…</source>
+        <translation>Recherche des causes…</translation>
+    </message>
+    <message>
+        <source>%1 of %2 runs are done.</source>
+        <translation>%1 essais sur %2 sont terminés.</translation>
+    </message>
+    <message>
+        <source>Watch it</source>
+        <translation>Regarder</translation>
+    </message>
+    <message>
+        <source>Fix it</source>
+        <translation>Corriger</translation>
+    </message>
+    <message>
+        <source>A running cluster cannot get this fix. Change your files.</source>
+        <translation>Un cluster en marche ne peut pas recevoir cette correction. Modifiez vos fichiers.</translation>
+    </message>
+</context>
+<context>
     <name>halab::app::LoadedConfigPage</name>
     <message>
         <source>Configuration</source>
@@ -24459,6 +24538,44 @@ Cliquez pour couper, rétablir ou ralentir le lien</translation>
     </message>
 </context>
 <context>
+    <name>halab::app::VerdictRows</name>
+    <message>
+        <source>If this fails</source>
+        <translation>Si ceci tombe</translation>
+    </message>
+    <message>
+        <source>Today</source>
+        <translation>Aujourd&apos;hui</translation>
+    </message>
+    <message>
+        <source>As a pair</source>
+        <translation>En paire</translation>
+    </message>
+</context>
+<context>
+    <name>halab::app::VerdictView</name>
+    <message>
+        <source>Looking for the cause…</source>
+        <translation>Recherche de la cause…</translation>
+    </message>
+    <message>
+        <source>Fix: %1</source>
+        <translation>Correction&#xa0;: %1</translation>
+    </message>
+    <message>
+        <source>Fix it</source>
+        <translation>Corriger</translation>
+    </message>
+    <message>
+        <source>Watch it</source>
+        <translation>Regarder</translation>
+    </message>
+    <message>
+        <source>Show the line</source>
+        <translation>Afficher la ligne</translation>
+    </message>
+</context>
+<context>
     <name>halab::app::VerificationList</name>
     <message>
         <source>On %1</source>
@@ -24730,119 +24847,6 @@ Cliquez pour couper, rétablir ou ralentir le lien</translation>
     <message>
         <source>The cluster starts again. You lose the changes that you have not saved.</source>
         <translation>Le cluster redémarre. Vous perdez les modifications non enregistrées.</translation>
-    </message>
-</context>
-<context>
-    <name>halab::app::LiveVerdict</name>
-    <message>
-        <source>! failure loses all alerts</source>
-        <translation>! sa panne perd toutes les alertes</translation>
-    </message>
-    <message>
-        <source>! failure loses alerts</source>
-        <translation>! sa panne perd des alertes</translation>
-    </message>
-    <message>
-        <source>! failure delays alerts</source>
-        <translation>! sa panne retarde des alertes</translation>
-    </message>
-    <message>
-        <source>! failure goes unnoticed</source>
-        <translation>! la panne passe inaperçue</translation>
-    </message>
-    <message>
-        <source>! failure sends wrong notifications</source>
-        <translation>! la panne envoie de fausses notifications</translation>
-    </message>
-    <message>
-        <source>Simulate failures</source>
-        <translation>Simuler les pannes</translation>
-    </message>
-    <message>
-        <source>Judge the cluster now, and again after each edit</source>
-        <translation>Juger le cluster maintenant, puis après chaque modification</translation>
-    </message>
-    <message>
-        <source>Show all</source>
-        <translation>Tout afficher</translation>
-    </message>
-    <message>
-        <source>Show the table of all simulated failures</source>
-        <translation>Afficher le tableau de toutes les pannes simulées</translation>
-    </message>
-    <message>
-        <source>Try more</source>
-        <translation>Essayer plus</translation>
-    </message>
-    <message>
-        <source>Try each failure at each moment that matters, as halab drill does (Ctrl+D)</source>
-        <translation>Essayer chaque panne à chaque moment qui compte, comme halab drill (Ctrl+D)</translation>
-    </message>
-    <message>
-        <source>Simulating failures…</source>
-        <translation>Simulation des pannes…</translation>
-    </message>
-    <message>
-        <source>No failure was simulated yet.</source>
-        <translation>Aucune panne n&apos;a encore été simulée.</translation>
-    </message>
-    <message>
-        <source>Looking for the causes…</source>
-        <translation>Recherche des causes…</translation>
-    </message>
-    <message>
-        <source>%1 of %2 runs are done.</source>
-        <translation>%1 essais sur %2 sont terminés.</translation>
-    </message>
-    <message>
-        <source>Watch it</source>
-        <translation>Regarder</translation>
-    </message>
-    <message>
-        <source>Fix it</source>
-        <translation>Corriger</translation>
-    </message>
-    <message>
-        <source>A running cluster cannot get this fix. Change your files.</source>
-        <translation>Un cluster en marche ne peut pas recevoir cette correction. Modifiez vos fichiers.</translation>
-    </message>
-</context>
-<context>
-    <name>halab::app::VerdictRows</name>
-    <message>
-        <source>If this fails</source>
-        <translation>Si ceci tombe</translation>
-    </message>
-    <message>
-        <source>Today</source>
-        <translation>Aujourd&apos;hui</translation>
-    </message>
-    <message>
-        <source>As a pair</source>
-        <translation>En paire</translation>
-    </message>
-</context>
-<context>
-    <name>halab::app::VerdictView</name>
-    <message>
-        <source>Looking for the cause…</source>
-        <translation>Recherche de la cause…</translation>
-    </message>
-    <message>
-        <source>Fix: %1</source>
-        <translation>Correction&#xa0;: %1</translation>
-    </message>
-    <message>
-        <source>Fix it</source>
-        <translation>Corriger</translation>
-    </message>
-    <message>
-        <source>Watch it</source>
-        <translation>Regarder</translation>
-    </message>
-    <message>
-        <source>Show the line</source>
-        <translation>Afficher la ligne</translation>
     </message>
 </context>
 </TS>

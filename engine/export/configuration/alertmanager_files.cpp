@@ -72,6 +72,23 @@ Status pinHeartbeatInterval(deploy::YamlEditor& file, const HeartbeatRouting& he
     return {};
 }
 
+/// Makes the root route group by `alertname`, too. With a long group_interval, an alert would otherwise wait for
+/// minutes in a group that has just reported a failed server.
+Status groupByAlertName(deploy::YamlEditor& file)
+{
+    const deploy::YamlPath path{"route", "group_by"};
+    const auto& labels = yaml::itemsOf(file.at(path));
+    const auto separatesAlerts = [](const yaml::Node& label) {
+        return label.scalar == "alertname" || label.scalar == "...";
+    };
+    if (std::ranges::any_of(labels, separatesAlerts))
+        return {};
+    if (!labels.empty())
+        return file.addItem(path, "- alertname\n", reasons::groupByAlertName);
+    HALAB_TRY(file.removeMember(path));
+    return file.addMembers({"route"}, "group_by: [alertname]\n", reasons::groupByAlertName);
+}
+
 /// Sets the root route's intervals to production values in two cases:
 /// - The configuration comes from a lab, and the interval is unrealistically short.
 /// - repeat_interval is at least as long as --data.retention, which cannot work.
@@ -96,6 +113,8 @@ Status applyProductionTimings(deploy::YamlEditor& file, const ExportPlan& plan, 
         HALAB_TRY(file.replace(path, formatDuration(recommended), reason));
         if (!timing.comment.empty())
             file.addCommentAbove(path, fillPlaceholders(timing.comment, {{"R", retention}}), reason);
+        if (isLabTiming && timing.key == "group_interval")
+            HALAB_TRY(groupByAlertName(file));
     }
     return {};
 }

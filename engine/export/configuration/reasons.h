@@ -45,6 +45,8 @@ inline constexpr deploy::EditReason groupWait{
     I18n::trNoop("The lab uses a short value. This one groups the alerts of an outage into one notification.")};
 inline constexpr deploy::EditReason groupInterval{I18n::trNoop(
     "If it were shorter than the last Alertmanager waits, firing and resolved could arrive in the wrong order.")};
+inline constexpr deploy::EditReason groupByAlertName{
+    I18n::trNoop("Otherwise an alert could wait for minutes in the group of another alert that has just notified.")};
 inline constexpr deploy::EditReason repeatInterval{
     I18n::trNoop("The lab's value would send a reminder every few minutes.")};
 inline constexpr deploy::EditReason notificationRetention{
