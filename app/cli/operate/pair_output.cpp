@@ -9,6 +9,7 @@
 #include "deploy/paths.h"
 
 #include <algorithm>
+#include <functional>
 #include <utility>
 
 namespace halab::app {
@@ -139,10 +140,20 @@ void printPairOutcome(const PairOutcome& outcome)
     };
     if (isBrief && fileLines.size() > 2 && formatSummary().size() > pairSummaryLinesMax)
         fileLines = {"  It changes or adds " + std::to_string(outcome.patch.files.size()) + " files."};
-    for (auto section = sections.rbegin(); isBrief && section != sections.rend(); ++section)
-        while (section->shownCount > 0 && formatSummary().size() > pairSummaryLinesMax)
-            --section->shownCount;
-    PairLines lines = formatSummary();
+    const auto shorten = [&](PairSection& section, const std::function<PairLines()>& format) {
+        while (isBrief && section.shownCount > 0 && format().size() > pairSummaryLinesMax)
+            --section.shownCount;
+    };
+    for (std::size_t i = sections.size() - 1; i > 0; --i)
+        shorten(sections[i], formatSummary);
+    const auto formatTightly = [&] { // The empty lines give way before a warning does.
+        PairLines out = formatSummary();
+        if (isBrief && out.size() > pairSummaryLinesMax)
+            std::erase(out, "");
+        return out;
+    };
+    shorten(sections.front(), formatTightly);
+    PairLines lines = formatTightly();
     if (!isBrief)
         appendPairLines(lines, formatRollout(outcome));
     printPairLines(lines);
