@@ -475,7 +475,7 @@ void LabPage::showPage(const QString& id)
         m_variations->close(); // it covers the other panes
     if (id == u"picture")
         m_keys->focusPane(m_run->canvas()->parentWidget());
-    else if (id == u"node" && m_cluster->isCluster())
+    else if ((id == u"node" || id == u"guide") && m_cluster->isCluster())
         m_keys->focusPane(m_cluster->sidePanel());
     else if (id != u"node" || !m_keys->focusPane(inspector()->tabs()))
         m_keys->focusPane(bottomPane());

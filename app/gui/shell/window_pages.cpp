@@ -2,6 +2,8 @@
 
 #include "gui/operate/cluster/cluster_page.h"
 #include "gui/session/lab_controller.h"
+#include "gui/shell/clusters/cluster_tools.h"
+#include "gui/shell/clusters/side_panel.h"
 #include "gui/shell/home_page.h"
 #include "gui/shell/lab_page.h"
 
@@ -66,7 +68,9 @@ void WindowPages::goBack()
         m_home->focusFirst();
     if (!isInLab())
         return;
-    m_lab->showPage(QStringLiteral("picture"));
+    // The focus in the picture would select a node, whose form would replace the verdict.
+    const bool showsVerdict = m_lab->cluster()->isCluster() && m_lab->cluster()->sidePanel()->isVisible();
+    m_lab->showPage(showsVerdict ? QStringLiteral("guide") : QStringLiteral("picture"));
     if (!m_wasPaused)
         m_controller.setPaused(false);
 }

@@ -4,8 +4,10 @@
 #include "gui/inspector/configuration/configuration_page.h"
 #include "gui/inspector/configuration/file_editor.h"
 #include "gui/kit/widgets/finding_card.h"
+#include "gui/kit/widgets/text/elided_label.h"
 #include "gui/kit/widgets/wrap_label.h"
 #include "gui/operate/cluster/cluster_panel.h"
+#include "gui/operate/drill/drill_page.h"
 #include "gui/operate/editor/changes_view.h"
 #include "gui/operate/editor/topology_editor.h"
 #include "gui/operate/verdict/verdict_view.h"
@@ -136,6 +138,7 @@ private Q_SLOTS:
         drawLink("alertmanager-1", "webhook");
         QVERIFY(showsLink("alertmanager-1", "webhook", LinkLayer::Notification));
 
+        m_student->click(m_student->find("verdictDetails"));
         m_student->click(m_student->find("simulateFailures"));
         QVERIFY(reachesVerdict());
         m_lab->pictures("drawing-weak-spots");
@@ -227,6 +230,41 @@ private Q_SLOTS:
             for (const auto& node : view().plan().nodes)
                 QVERIFY2(QRectF(view().rect()).contains(view().cardRect(node.name.c_str())), node.name.c_str());
         }
+    }
+
+    void verdictFollowsEditsAndOpensItsDetails()
+    {
+        liveVerdict().setAutomatic(true);
+        open(clusterFromCounts({.machines = 2}));
+        editing().request(lab::makeLinkEdit(
+            lab::DesignEdit::unlink, {.from = "prometheus-1", .to = "alertmanager-2", .layer = LinkLayer::Alert}));
+        QVERIFY(showsLink("prometheus-1", "alertmanager-2", LinkLayer::Alert, false));
+        QVERIFY(reachesVerdict());
+        m_lab->pictures("drawing-verdict");
+        const QString sentence = QString::fromStdString(liveVerdict().verdict().sentence);
+        QCOMPARE(m_student->find<WrapLabel>("verdictSentence")->text(), sentence);
+        QCOMPARE(m_student->find<ElidedLabel>("verdict")->text(), sentence);
+        const auto cards = liveVerdict().view().cards();
+        QCOMPARE(cards.size(), 1);
+        QVERIFY2(cards.front().cause.contains("sends no alerts to alertmanager-2"), qPrintable(cards.front().cause));
+        QVERIFY(
+            m_student->waitFor([&] { return m_lab->page().cluster()->panel()->findings().isEmpty(); })); // said once
+
+        m_student->click(m_student->find("showProblemLine"));
+        QVERIFY(m_student->waitFor([] { return QApplication::activeModalWidget() != nullptr; }));
+        qobject_cast<QDialog*>(QApplication::activeModalWidget())->reject();
+        m_student->comeBack();
+
+        m_student->click(m_student->find("showAllFailures"));
+        const DrillUpdate& table = m_lab->window().drill().page()->lastUpdate();
+        QVERIFY(table.isFinished && table.result.report.isBrief); // nothing is simulated again
+        QCOMPARE(m_student->find<WrapLabel>("drillHeadline")->text(), sentence);
+        m_student->key(Qt::Key_Escape);
+
+        m_student->click(m_student->find("fixProblem"));
+        QVERIFY(showsLink("prometheus-1", "alertmanager-2", LinkLayer::Alert));
+        QVERIFY(reachesVerdict());
+        QVERIFY2(liveVerdict().verdict().tone == drill::VerdictTone::Good, liveVerdict().verdict().sentence.c_str());
     }
 
     void editClearsMarksAndWatchShowsTheDuplicate()
