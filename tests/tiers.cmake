@@ -26,7 +26,7 @@ halab_exclude_from_quick_tier(slow
     app.evidence app.lesson_layout app.picture_truth app.designer app.step_stage app.demo app.drawing app.moment_hold
     app.talk app.four_uses export_trial.renaming
     rootcause.verdict_properties rootcause.address_changes lab.weak_spots
-    pairing.check_agrees rootcause.design_sweep
+    pairing.check_agrees drill.one_verdict rootcause.design_sweep
     rootcause.drill_fidelity rootcause.drill_mutants export.export_meaning export_trial.export_trial
     export.secret_outputs lint.unreadable installed.nonsense installed.programs
     lab.on_call app.on_call terminal.on_call lab.old_progress lab.other_timings lab.variation

@@ -56,6 +56,12 @@ Result<rootcause::DrillInput> makeTrialInput(const exports::ExportResult& export
 
 exports::ExportResult withVerdict(exports::ExportResult exported, drill::ClusterVerdict verdict)
 {
+    if (!exported.correctedFaults.empty()) // They explain why this verdict is better than that of the design.
+        verdict.problems.push_back({.findingIndices = {},
+            .tone = drill::VerdictTone::Warning,
+            .title = I18n::tr("The export corrects faults that your design still has."),
+            .causeId = "corrected-by-export",
+            .cause = joined(exported.correctedFaults, " ")});
     exported.verdict = std::move(verdict);
     exports::writeExportDocuments(exported);
     return exported;

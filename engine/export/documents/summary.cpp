@@ -123,9 +123,6 @@ std::vector<ExportSummaryLine> summarizeExport(const ExportResult& exported)
         out.push_back({Tone::Error, I18n::tr("The check finds errors in these files."), firstFew(std::move(errors))});
     if (exported.notifiesNobody)
         out.push_back({Tone::Error, I18n::tr("These servers can notify nobody.")});
-    if (!exported.correctedFaults.empty())
-        out.push_back({Tone::Warning, I18n::tr("The export corrects faults that your design still has."),
-            exported.correctedFaults});
     for (const std::string& caveat : exported.releaseCaveats)
         out.push_back({Tone::Warning, caveat});
     if (!exported.omittedServices.empty())

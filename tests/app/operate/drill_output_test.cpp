@@ -104,7 +104,7 @@ private Q_SLOTS:
         cause.repair->changedLines.resize(9, cause.repair->changedLines.front());
         output.result.report.assumptions.resize(40, "Assumed.");
         output.result.report.deliveries.resize(40, output.result.report.deliveries.front());
-        const QString text = QString::fromUtf8(render(output, "text")), finding = text.section("\n\n", 2, 2);
+        const QString text = QString::fromUtf8(render(output, "text")), finding = text.section("\n\n", 3, 3);
         QVERIFY2(finding.contains("Helps:") && finding.contains("[truthful:kill:a]") && finding.count('\n') < 13,
             qPrintable(text));
         for (const QString& line : text.split('\n'))

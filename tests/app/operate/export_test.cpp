@@ -149,7 +149,7 @@ private Q_SLOTS:
         const auto target = folder.filePath(QStringLiteral("pair"));
         page->save(target); // deferred until the export has been verified
         QVERIFY(student.waitFor([&] { return page->isTrialFinished(); }));
-        QVERIFY(summaryOf(*page).contains(QStringLiteral("A Prometheus\none page")));
+        QVERIFY2(summaryOf(*page).contains(QStringLiteral("A Prometheus\none page")), qPrintable(summaryOf(*page)));
         QCOMPARE(student.find<QLabel>(QStringLiteral("exportChecked"))->text(),
             "Next: install it as README.md describes. REPORT.md says what has changed.");
         QVERIFY(readFileBytes(target + QStringLiteral("/REPORT.md")).contains("A Prometheus: one page"));
@@ -248,7 +248,8 @@ private Q_SLOTS:
         student.find<QLineEdit>(QStringLiteral("exportNotifications"))
             ->setText(QStringLiteral("http://pager.example/"));
         QVERIFY(student.waitFor([&] { return page->isTrialFinished(); }));
-        QVERIFY2(summaryOf(*page).section(u'\n', 0, 0).endsWith(QStringLiteral("1 of 1 alerts is lost.")),
+        QVERIFY2(summaryOf(*page).startsWith(QStringLiteral("An alert is lost")) &&
+                summaryOf(*page).contains(QStringLiteral("1 of 1 alerts is lost.")),
             qPrintable(summaryOf(*page)));
         QVERIFY(student.find<QLabel>(QStringLiteral("exportMistake"))->text().contains(QStringLiteral("no effect")));
         lab.pictures(QStringLiteral("export-lost"));

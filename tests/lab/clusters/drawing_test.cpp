@@ -9,6 +9,7 @@
 #include "cluster/design/workshop.h"
 #include "cluster/nodes/wiring.h"
 #include "convert/design_deployment.h"
+#include "drill/drill.h"
 #include "drill/weak_spots.h"
 #include "exercise/snapshot.h"
 #include "export/target.h"
@@ -296,4 +297,3 @@ private Q_SLOTS:
 
 HALAB_TEST(DrawingTest, "drawing")
 #include "drawing_test.moc"
-#include "drill/drill.h"

@@ -115,7 +115,7 @@ void ExportPage::onGenerated(const Result<exports::ExportResult>& generated)
     m_saveButton->setEnabled(generated.has_value() && m_settingsForm->isValid());
     showExport();
     if (generated) {
-        m_trial->prepare(m_export, false);
+        m_trial->prepare(m_export);
     } else {
         m_statusLabel->clear();
         m_overview->summary()->setMessage(generated.error().toString(), exports::ExportSummaryLine::Tone::Error);

@@ -20,12 +20,11 @@ ExportTrial::ExportTrial(QWidget* parent)
     connect(&m_runner, &AsyncDrillRunner::progressed, this, &ExportTrial::showProgress);
 }
 
-void ExportTrial::prepare(exports::ExportResult exported, bool waitsForStart)
+void ExportTrial::prepare(exports::ExportResult exported)
 {
     cancel();
     m_export = std::move(exported);
-    if (!waitsForStart)
-        m_startTimer.start();
+    m_startTimer.start();
 }
 
 void ExportTrial::cancel()

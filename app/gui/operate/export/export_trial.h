@@ -17,8 +17,8 @@ public:
     explicit ExportTrial(QWidget* parent);
 
     /// Schedules a simulated test of `exported` and cancels the previous test. The test starts after a short delay, in
-    /// case the settings change again. If `waitsForStart` is true, the test runs only when start() is called.
-    void prepare(exports::ExportResult exported, bool waitsForStart);
+    /// case the settings change again.
+    void prepare(exports::ExportResult exported);
     /// Starts the simulated test of the exported files now, unless the test is already running.
     void start();
     void cancel();

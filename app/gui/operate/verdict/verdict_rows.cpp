@@ -36,6 +36,8 @@ void VerdictRows::setRows(const drill::ClusterVerdict& verdict, const drill::Clu
 {
     for (auto* label : findChildren<WrapLabel*>())
         label->hide();
+    constexpr int widthMaxEm = 36; // On a wide page, an effect must stay near its part.
+    setMaximumWidth(widthMaxEm * Theme::letter());
     setVisible(!verdict.rows.empty());
     setCell(0, 0, tr("If this fails"), QStringLiteral("section"));
     if (today != nullptr) {
