@@ -9,6 +9,7 @@
 #include "explain/notification_kind.h"
 
 #include <algorithm>
+#include <set>
 
 namespace halab::drill {
 
@@ -25,10 +26,15 @@ bool isSilenced(const DrillTestAlert& alert)
 bool isUndetectable(const DrillCluster& cluster, const DrillFailure& failure)
 {
     using Kind = DrillFailure::Kind;
-    if (failure.kind == Kind::Cut) { // a third Alertmanager relays gossip between the two
+    if (failure.kind == Kind::Cut || failure.kind == Kind::MachinePartition || failure.kind == Kind::ZonePartition) {
+        // If only Alertmanagers lose contact, a third one that reaches both sides relays their gossip.
         const DrillNodeNames members = nodesOf(cluster, lab::NodeKind::Alertmanager);
-        return members.size() > 2 && containsValue(members, failure.names.front()) &&
-            containsValue(members, failure.names.back());
+        std::set<std::string> ends;
+        const FailureEffects effects(cluster, {failure});
+        for (const auto& [first, second] : effects.cutLinks)
+            ends.insert({first, second});
+        return !ends.empty() && ends.size() < members.size() &&
+            std::ranges::all_of(ends, [&](const std::string& node) { return containsValue(members, node); });
     }
     return failure.kind == Kind::Restart || failure.kind == Kind::RollingRestart || failure.kind == Kind::SlowReceiver;
 }

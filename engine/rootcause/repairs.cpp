@@ -308,7 +308,11 @@ std::string replaceDefaultReceiver(const FindingContext& context, RootCause& cau
         return {};
     const auto heartbeats = findHeartbeatReceivers(context, node);
     const auto chosen = std::ranges::find_if(setup->receivers, [&](const deploy::DeployedReceiver& receiver) {
-        return !receiver.integrations.empty() && !heartbeats.contains(receiver.name.value);
+        const auto copiesToIt = [&](const deploy::DeployedRoute* route) { // It would get those alerts twice.
+            return route->continues && route->receiver.value == receiver.name.value;
+        };
+        return !receiver.integrations.empty() && !heartbeats.contains(receiver.name.value) &&
+            std::ranges::none_of(setup->route.flattened(), copiesToIt);
     });
     if (chosen == setup->receivers.end())
         return {};

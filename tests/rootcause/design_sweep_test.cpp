@@ -17,7 +17,7 @@ namespace design_sweep_test {
 using drill::VerdictTone, rootcause::JudgeDepth;
 
 constexpr unsigned soundDesignCount = 28, designsPerFlaw = 8;
-constexpr std::array sampledSeeds{2U, 29U, 32U, 35U, 45U}; ///< One sound design, and four flaws.
+constexpr std::array sampledSeeds{2U, 29U, 32U, 35U, 66U}; ///< One sound design, and four flaws.
 
 struct Judgement {
     rootcause::DrillInput input;

@@ -51,12 +51,16 @@ public:
         if (startsEmpty || oneIn(2))
             addReceiver(pick({"ops", "everyone", "noc"}), {{"routing", "rest"}});
         std::vector<std::string> teams{"db", "web", "payments", "search", "storage"};
-        for (std::size_t count = m_random() % 3; count > 0; --count)
+        const std::size_t teamCount = m_random() % 3;
+        for (std::size_t i = 0; i < teamCount; ++i)
             addTeam(takeOneOf(teams));
         addJob(pick({"node", "hosts", "linux"}), {});
         if (oneIn(2))
             addRule();
-        if (const std::string routing = pick({"instead", "as-well"}); oneIn(3))
+        std::string routing = pick({"instead", "as-well"});
+        if (teamCount > 0 && !hasWarningRule()) // A pager that takes all alerts would leave the teams none.
+            routing = "as-well";
+        if (oneIn(3))
             addReceiver(
                 pick({"on-call", "pager", "duty"}), {{"routing", routing}, {"matchers", R"(severity="critical")"}});
         if (oneIn(2))
@@ -134,6 +138,13 @@ private:
             if (node.kind == kind)
                 out.push_back(node.name);
         return out;
+    }
+
+    bool hasWarningRule() const
+    {
+        return std::ranges::any_of(halab::lab::listDesignParts(m_design, PartKind::Rule), [&](const std::string& name) {
+            return readForm(m_design, {PartKind::Rule, name}).values().at("severity") == "warning";
+        });
     }
 
     /// Adds the machines, or fills in the forms of those that the design started with.
