@@ -51,8 +51,9 @@ struct DesignEdit {
     std::map<std::string, std::string> values = {}; ///< For `configure`: the fields to change, by their keys.
     std::string onlyNode = {}; ///< If not empty, only this replica's files change.
     std::vector<std::string> others = {}; ///< More names, to each of which the edit applies as it does to `name`.
-    /// 0 in journals from before release 1.5. Such an edit gets the default servers and form values that it had then.
-    int defaultsVersion = 1;
+    /// 0 in journals from before release 1.5, and 1 in those of 1.5. Such an edit gets the default servers and form
+    /// values that it had then.
+    int defaultsVersion = 2;
 
     bool operator==(const DesignEdit&) const = default;
 };

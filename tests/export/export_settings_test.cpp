@@ -85,6 +85,17 @@ private Q_SLOTS:
             "The design has Prometheus 2.53. HA Lab recommends the newer Prometheus 3.13.");
     }
 
+    /// A journal of release 1.5.0 must build the same server again, or its run cannot be replayed.
+    static void editOfOlderJournalKeepsItsRelease()
+    {
+        lab::ClusterDesign design;
+        QVERIFY(
+            applyDesignEdit(design, {.verb = lab::DesignEdit::addNode, .name = "prometheus", .defaultsVersion = 1}));
+        const auto values = readForm(design, {lab::PartKind::Server, "prometheus-1"}).values();
+        QCOMPARE(values.at("release"), "3.5");
+        QCOMPARE(values.at("evaluation_interval"), "");
+    }
+
     static void newDesignStartsAsExportOfLab_data()
     {
         QTest::addColumn<bool>("startsEmpty");

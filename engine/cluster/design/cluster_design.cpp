@@ -262,7 +262,7 @@ private:
         useRealIntervals(node);
         if (m_change.defaultsVersion > 0)
             useRealAlertLabels(node, findUrgentSeverity(m_design).value_or(deploy::defaultUrgentSeverity));
-        if (m_change.defaultsVersion > 0)
+        if (m_change.defaultsVersion > 1)
             useRecommendedSettings(node);
     }
 
