@@ -8,6 +8,7 @@
 #include "promql/engine.h"
 #include "settings/alert_condition.h"
 #include "settings/alert_labels.h"
+#include "settings/exporters.h"
 
 #include <algorithm>
 #include <array>
@@ -124,7 +125,8 @@ struct RuleTargets {
 };
 
 /// Selects the scrape targets with which the drill tests an alerting rule. If the rule's expression names no targets,
-/// uses each job whose name contains the metric's prefix, such as "node" for node_load1. If no job matches, the rule is
+/// uses each job that names the metric's exporter. A job that names none counts if its name contains the metric's
+/// prefix, such as "node" for node_load1. If no job matches, the rule is
 /// tested without a target, because a wrong guess could produce a false finding.
 RuleTargets findRuleTargets(Sources rule, const ServerInventory& servers)
 {
@@ -138,7 +140,10 @@ RuleTargets findRuleTargets(Sources rule, const ServerInventory& servers)
     if (rule.empty() || condition.readsServerMetric())
         return {.instances = rule.empty() ? std::vector<Sources>() : std::vector<Sources>(1, rule),
             .isSelfMonitoring = true};
+    const deploy::KnownExporter* exporter = condition.selectsTargets() ? nullptr : deploy::findExporterOfMetric(metric);
     auto matching = groupSourcesByInstance(rule, [&](const ServerInventory::Target& target) {
+        if (exporter != nullptr && !target.exporter.empty())
+            return target.exporter == exporter->id;
         return target.server.empty() && condition.likelyReadsJob(target.scrapePool, target.isProbe);
     });
     if (!matching.empty())

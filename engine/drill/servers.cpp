@@ -10,6 +10,7 @@
 #include "prometheus/config/load.h"
 #include "prometheus/flags/options.h"
 #include "prometheus/services.h"
+#include "settings/exporters.h"
 
 #include <algorithm>
 
@@ -85,6 +86,7 @@ bool readTargets(
             for (const auto& [name, value] : *labels)
                 target.labels.set(name, value.text());
         target.scrapePool = entry["scrapePool"].text();
+        target.exporter = entry["discoveredLabels"][deploy::exporterLabel].text();
         target.scrapeInterval =
             parseDuration(entry["scrapeInterval"].text()).value_or(server.config.global.scrapeInterval);
         target.isDown = entry["health"].text() == "down";

@@ -20,6 +20,7 @@ struct ServerInventory {
     struct Target {
         model::Labels labels;
         std::string scrapePool; ///< The job_name of its scrape config.
+        std::string exporter; ///< The value of deploy::exporterLabel, or an empty string.
         Duration scrapeInterval{};
         bool isDown = false;
         bool isProbe = false; ///< The scrape asks an exporter about another target, as with the blackbox exporter.

@@ -65,6 +65,21 @@ private Q_SLOTS:
         QVERIFY(runHalab("check @sound", 0).contains("No problems found"));
     }
 
+    void drillFollowsTheExporterThatAJobNames()
+    {
+        writeDesign("named", "scrape_configs:\n",
+            "scrape_configs:\n- {job_name: hosts, static_configs: [{targets: ['db.example:81'], labels: {team: db, "
+            "__tmp_exporter: node}}]}\n");
+        writeTexts({{"conf/rules.yml", "groups: [{name: a, rules: [{alert: Busy, expr: node_load1 > 9}]}]\n"},
+                       {"conf/alertmanager.yml",
+                           "route: {receiver: web, routes: [{matchers: [alertname=Busy, team!=db], receiver: wrong}]}\n"
+                           "receivers:\n- {name: web, webhook_configs: [{url: 'http://web.example/'}]}\n"
+                           "- {name: wrong, webhook_configs: [{url: 'http://wrong.example/'}]}\n"}},
+            m_folder.filePath("named"));
+        const QString output = runHalab("drill @named --shard=1/1000", 0);
+        QVERIFY2(output.contains("web after") && !output.contains("wrong after"), qPrintable(output));
+    }
+
     void exportNamesTheFaultThatItCorrects()
     {
         writeDesign("flawed", "      - alertmanager-2:9093\n", "");
