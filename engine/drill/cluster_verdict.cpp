@@ -21,7 +21,7 @@ struct VerdictTerm {
 // Each table is indexed by its enum.
 
 constexpr auto partTerms = std::to_array<VerdictTerm>({
-    {"nothing", I18n::trNoop("Nothing")},
+    {"nothing", I18n::trNoop("Nothing at all")},
     {"prometheus", I18n::trNoop("A Prometheus")},
     {"alertmanager", I18n::trNoop("An Alertmanager")},
     {"balancer", I18n::trNoop("A load balancer")},
@@ -39,12 +39,13 @@ constexpr auto effectTerms = std::to_array<VerdictTerm>({
     {"one-page", I18n::trNoop("one page")},
     {"heartbeat-stops", I18n::trNoop("the heartbeat stops")},
     {"intended-duplicate", I18n::trNoop("two pages, as intended")},
+    {"no-further-harm", I18n::trNoop("no further harm")},
     {"unnoticed", I18n::trNoop("nobody notices")},
     {"silence-ignored", I18n::trNoop("a silenced page")},
     {"false-resolved", I18n::trNoop("a false “resolved”")},
     {"duplicate", I18n::trNoop("two pages")},
     {"late-page", I18n::trNoop("a late page")},
-    {"some-lost", I18n::trNoop("some pages lost")},
+    {"some-missing", I18n::trNoop("some pages missing")},
     {"no-page", I18n::trNoop("no page")},
 });
 
@@ -79,7 +80,7 @@ VerdictRow judgeCell(const DrillReport& report, FailedPart part, DrillPromise pr
     else if (cell.verdict == Broken)
         out.effect = brokenEffects.at(indexOf(promise));
     if (out.effect == FailureEffect::NoPage && !cell.losesAllAlerts)
-        out.effect = FailureEffect::SomePagesLost;
+        out.effect = FailureEffect::SomePagesMissing;
     if (cell.doubtedVerdict || out.effect == FailureEffect::NotJudged)
         return out;
     const bool isOpen =
@@ -157,9 +158,18 @@ std::vector<VerdictRow> listVerdictRows(const DrillReport& report)
         worst = worseRow(worst, row);
     }
     std::vector<VerdictRow> out;
-    for (const auto& [part, row] : rows)
-        if (!isListedOnlyIfBroken(part) || row.tone > VerdictTone::Good)
-            out.push_back(row);
+    const auto baseline = rows.find(FailedPart::Nothing);
+    const bool missesPagesToday = baseline != rows.end() && baseline->second.tone == VerdictTone::Error &&
+        baseline->second.effect >= FailureEffect::SomePagesMissing;
+    for (auto [part, row] : rows) {
+        if (isListedOnlyIfBroken(part) && row.tone <= VerdictTone::Good)
+            continue;
+        if (missesPagesToday && row.tone == VerdictTone::Good) { // Each failure is compared with the baseline.
+            row.effect = FailureEffect::NoFurtherHarm;
+            row.tone = VerdictTone::Warning;
+        }
+        out.push_back(row);
+    }
     if (report.hasHeartbeat && !report.notifiesNobody)
         out.push_back(judgeHeartbeat(report, *report.hasHeartbeat));
     return out;

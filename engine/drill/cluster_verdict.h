@@ -22,12 +22,13 @@ enum class FailureEffect {
     OnePage,
     HeartbeatStops, ///< For FailedPart::Everything.
     IntendedDuplicate, ///< Alertmanagers that cannot gossip notify twice rather than not at all.
+    NoFurtherHarm, ///< Pages are missing even without a failure, and the failure adds nothing to that.
     Unnoticed,
     SilenceIgnored,
     FalseResolved,
     Duplicate,
     LatePage,
-    SomePagesLost,
+    SomePagesMissing,
     NoPage,
 };
 

@@ -4,7 +4,6 @@
 #include "base/i18n.h"
 #include "base/ranges.h"
 #include "base/text.h"
-#include "drill/story.h"
 
 #include <algorithm>
 #include <array>
@@ -18,7 +17,7 @@ using ReportVerdict = DrillCell::Verdict;
 
 /// The headlines for a promise that is broken by no, one or two failures. Indexed by DrillPromise.
 constexpr std::array<std::array<const char*, 3>, promises.size()> brokenHeadlines{{
-    {I18n::trNoop("An alert is lost even without a failure."), I18n::trNoop("One failure is enough to lose an alert."),
+    {nullptr, I18n::trNoop("One failure is enough to lose an alert."),
         I18n::trNoop("Two failures are enough to lose an alert.")},
     {I18n::trNoop("An alert is late even without a failure."), I18n::trNoop("One failure is enough to delay an alert."),
         I18n::trNoop("Two failures are enough to delay an alert.")},
@@ -37,7 +36,7 @@ constexpr std::array<std::array<const char*, 3>, promises.size()> brokenHeadline
 std::string failureHeadline(const DrillFinding& worst)
 {
     const std::size_t count = worst.run.failures.size();
-    if (notifiesNobody(worst))
+    if (worst.isLossToday()) // Its own headline says whether an alert is lost, or misses one of its receivers.
         return worst.headline;
     if (count > 0 && worst.losesAllAlerts)
         return count == 1 ? I18n::tr("One failure is enough to lose all alerts.")

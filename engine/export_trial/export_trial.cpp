@@ -59,9 +59,9 @@ exports::ExportResult withVerdict(exports::ExportResult exported, drill::Cluster
     if (!exported.correctedFaults.empty()) // They explain why this verdict is better than that of the design.
         verdict.problems.push_back({.findingIndices = {},
             .tone = drill::VerdictTone::Warning,
-            .title = I18n::tr("The export corrects faults that your design still has."),
+            .title = I18n::tr("These files are better than your design, because the export has corrected its faults."),
             .causeId = "corrected-by-export",
-            .cause = joined(exported.correctedFaults, " ")});
+            .cause = formatText(I18n::tr("Only in the design: %1"), {joined(exported.correctedFaults, " ")})});
     exported.verdict = std::move(verdict);
     exports::writeExportDocuments(exported);
     return exported;

@@ -57,8 +57,8 @@ std::string describeScope(const DeploymentDrillResult& result)
     if (count == 0)
         sentences.push_back(I18n::tr("No failure was simulated."));
     else if (report.hasOnlyTypicalFailures)
-        sentences.push_back(I18n::tr("%n typical failure was simulated. halab drill tries more.|%n typical failures "
-                                     "were simulated. halab drill tries more.",
+        sentences.push_back(I18n::tr("%n typical failure was simulated. The full drill tries more.|%n typical failures "
+                                     "were simulated. The full drill tries more.",
             nullptr, count));
     else if (report.isBrief)
         sentences.push_back(

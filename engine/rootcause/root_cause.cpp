@@ -1,6 +1,7 @@
 #include "rootcause/root_cause.h"
 
 #include "base/i18n.h"
+#include "base/ranges.h"
 #include "host/vocabulary.h"
 #include "rootcause/cause_detectors.h"
 
@@ -40,7 +41,12 @@ RootCause unknownCause(const FindingContext& context)
 std::optional<RootCause> explainDuplicate(const FindingContext& context)
 {
     if (context.finding.isAfterRecovery) {
-        if (context.survivors(deploy::ServerKind::Prometheus).empty())
+        const NodeNameList senders = context.nodes(deploy::ServerKind::Prometheus);
+        const auto cutsOffOnlySender = [&](const drill::DrillFailure& failure) {
+            return senders.size() == 1 && containsValue(failure.names, senders.front());
+        };
+        if (context.survivors(deploy::ServerKind::Prometheus).empty() ||
+            std::ranges::any_of(context.finding.run.failures, cutsOffOnlySender))
             return detectNoSurvivor(context, deploy::ServerKind::Prometheus);
         if (auto out = detectLostExporter(context))
             return out;

@@ -13756,10 +13756,6 @@ hochverfügbar</translation>
         <translation>Der Alert über diesen Ausfall geht nur an den Empfänger, der ausfällt. Leite ihn zusätzlich an einen zweiten Empfänger, etwa %1.</translation>
     </message>
     <message>
-        <source>Nothing</source>
-        <translation>Nichts</translation>
-    </message>
-    <message>
         <source>A Prometheus</source>
         <translation>Ein Prometheus</translation>
     </message>
@@ -13816,10 +13812,6 @@ hochverfügbar</translation>
         <translation>eine späte Meldung</translation>
     </message>
     <message>
-        <source>some pages lost</source>
-        <translation>einige Meldungen fehlen</translation>
-    </message>
-    <message>
         <source>%1 (not certain)</source>
         <translation>%1 (nicht sicher)</translation>
     </message>
@@ -13834,10 +13826,6 @@ hochverfügbar</translation>
     <message>
         <source>Stops, pauses, restarts, slow receivers and the other links.</source>
         <translation>Stopps, Pausen, Neustarts, langsame Empfänger und die anderen Verbindungen.</translation>
-    </message>
-    <message>
-        <source>An alert is lost even without a failure.</source>
-        <translation>Ein Alarm geht sogar ohne Ausfall verloren.</translation>
     </message>
     <message>
         <source>One failure is enough to lose an alert.</source>
@@ -13928,10 +13916,6 @@ hochverfügbar</translation>
         <translation>Der Cluster lässt sich wegen %1 nicht beurteilen.</translation>
     </message>
     <message>
-        <source>The export corrects faults that your design still has.</source>
-        <translation>Der Export korrigiert Fehler, die der Entwurf noch hat.</translation>
-    </message>
-    <message>
         <source>Stand-ins answered at these addresses, where nothing will answer for real: %1.</source>
         <translation>An diesen Adressen haben Platzhalter geantwortet, in Wirklichkeit antwortet dort nichts: %1.</translation>
     </message>
@@ -13942,13 +13926,6 @@ hochverfügbar</translation>
     <message>
         <source>No failure was simulated.</source>
         <translation>Es wurde kein Ausfall simuliert.</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n typical failure was simulated. halab drill tries more.|%n typical failures were simulated. halab drill tries more.</source>
-        <translation>
-            <numerusform>%n typischer Ausfall wurde simuliert. halab drill probiert mehr.</numerusform>
-            <numerusform>%n typische Ausfälle wurden simuliert. halab drill probiert mehr.</numerusform>
-        </translation>
     </message>
     <message numerus="yes">
         <source>%n failure was simulated, at one moment.|%n failures were simulated, each at one moment.</source>
@@ -13983,6 +13960,33 @@ hochverfügbar</translation>
     <message>
         <source>Otherwise an alert could wait for minutes in the group of another alert that has just notified.</source>
         <translation>Sonst könnte ein Alarm minutenlang in der Gruppe eines anderen Alarms warten, die gerade benachrichtigt hat.</translation>
+    </message>
+    <message>
+        <source>Nothing at all</source>
+        <translation>Gar nichts</translation>
+    </message>
+    <message>
+        <source>no further harm</source>
+        <translation>kein weiterer Schaden</translation>
+    </message>
+    <message>
+        <source>some pages missing</source>
+        <translation>einige Meldungen fehlen</translation>
+    </message>
+    <message>
+        <source>These files are better than your design, because the export has corrected its faults.</source>
+        <translation>Diese Dateien sind besser als der Entwurf, weil der Export dessen Fehler korrigiert hat.</translation>
+    </message>
+    <message>
+        <source>Only in the design: %1</source>
+        <translation>Nur im Entwurf: %1</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n typical failure was simulated. The full drill tries more.|%n typical failures were simulated. The full drill tries more.</source>
+        <translation>
+            <numerusform>%n typischer Ausfall wurde simuliert. halab drill probiert mehr.</numerusform>
+            <numerusform>%n typische Ausfälle wurden simuliert. halab drill probiert mehr.</numerusform>
+        </translation>
     </message>
 </context>
 <context>

@@ -484,13 +484,6 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>%n typical failure was simulated. halab drill tries more.|%n typical failures were simulated. halab drill tries more.</source>
-        <translation>
-            <numerusform>%n typical failure was simulated. halab drill tries more.</numerusform>
-            <numerusform>%n typical failures were simulated. halab drill tries more.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>%n failure was simulated, at one moment.|%n failures were simulated, each at one moment.</source>
         <translation>
             <numerusform>%n failure was simulated, at one moment.</numerusform>
@@ -509,6 +502,13 @@
         <translation>
             <numerusform>%n more rule</numerusform>
             <numerusform>%n more rules</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n typical failure was simulated. The full drill tries more.|%n typical failures were simulated. The full drill tries more.</source>
+        <translation>
+            <numerusform>%n typical failure was simulated. The full drill tries more.</numerusform>
+            <numerusform>%n typical failures were simulated. The full drill tries more.</numerusform>
         </translation>
     </message>
 </context>

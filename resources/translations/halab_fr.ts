@@ -13756,10 +13756,6 @@ en haute disponibilité</translation>
         <translation>L’alerte sur cette panne ne va qu’au destinataire en panne. Routez-la aussi vers un second destinataire, par exemple %1.</translation>
     </message>
     <message>
-        <source>Nothing</source>
-        <translation>Rien</translation>
-    </message>
-    <message>
         <source>A Prometheus</source>
         <translation>Un Prometheus</translation>
     </message>
@@ -13816,10 +13812,6 @@ en haute disponibilité</translation>
         <translation>un appel en retard</translation>
     </message>
     <message>
-        <source>some pages lost</source>
-        <translation>des appels perdus</translation>
-    </message>
-    <message>
         <source>%1 (not certain)</source>
         <translation>%1 (incertain)</translation>
     </message>
@@ -13834,10 +13826,6 @@ en haute disponibilité</translation>
     <message>
         <source>Stops, pauses, restarts, slow receivers and the other links.</source>
         <translation>Les arrêts, pauses, redémarrages, destinataires lents et les autres liens.</translation>
-    </message>
-    <message>
-        <source>An alert is lost even without a failure.</source>
-        <translation>Une alerte est perdue même sans panne.</translation>
     </message>
     <message>
         <source>One failure is enough to lose an alert.</source>
@@ -13928,10 +13916,6 @@ en haute disponibilité</translation>
         <translation>Le cluster ne peut pas être jugé, à cause de %1.</translation>
     </message>
     <message>
-        <source>The export corrects faults that your design still has.</source>
-        <translation>L&apos;export corrige des défauts que votre conception a encore.</translation>
-    </message>
-    <message>
         <source>Stand-ins answered at these addresses, where nothing will answer for real: %1.</source>
         <translation>Des remplaçants ont répondu à ces adresses, où rien ne répondra en réalité : %1.</translation>
     </message>
@@ -13942,13 +13926,6 @@ en haute disponibilité</translation>
     <message>
         <source>No failure was simulated.</source>
         <translation>Aucune panne n&apos;a été simulée.</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n typical failure was simulated. halab drill tries more.|%n typical failures were simulated. halab drill tries more.</source>
-        <translation>
-            <numerusform>%n panne typique a été simulée. halab drill en essaie davantage.</numerusform>
-            <numerusform>%n pannes typiques ont été simulées. halab drill en essaie davantage.</numerusform>
-        </translation>
     </message>
     <message numerus="yes">
         <source>%n failure was simulated, at one moment.|%n failures were simulated, each at one moment.</source>
@@ -13983,6 +13960,33 @@ en haute disponibilité</translation>
     <message>
         <source>Otherwise an alert could wait for minutes in the group of another alert that has just notified.</source>
         <translation>Sinon, une alerte pourrait attendre des minutes dans le groupe d&apos;une autre alerte qui vient de notifier.</translation>
+    </message>
+    <message>
+        <source>Nothing at all</source>
+        <translation>Rien du tout</translation>
+    </message>
+    <message>
+        <source>no further harm</source>
+        <translation>pas d&apos;autre dommage</translation>
+    </message>
+    <message>
+        <source>some pages missing</source>
+        <translation>des appels manquent</translation>
+    </message>
+    <message>
+        <source>These files are better than your design, because the export has corrected its faults.</source>
+        <translation>Ces fichiers valent mieux que votre conception, car l&apos;export a corrigé ses défauts.</translation>
+    </message>
+    <message>
+        <source>Only in the design: %1</source>
+        <translation>Seulement dans la conception : %1</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n typical failure was simulated. The full drill tries more.|%n typical failures were simulated. The full drill tries more.</source>
+        <translation>
+            <numerusform>%n panne typique a été simulée. halab drill en essaie davantage.</numerusform>
+            <numerusform>%n pannes typiques ont été simulées. halab drill en essaie davantage.</numerusform>
+        </translation>
     </message>
 </context>
 <context>

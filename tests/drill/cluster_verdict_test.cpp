@@ -42,7 +42,7 @@ private Q_SLOTS:
         using enum FailedPart;
         row("sound", Prometheus, "kkkkkk k-kkk-", "one page, good");
         row("one of two is lost", Alertmanager, "kkkkkk x-kkkb", "no page, error");
-        row("one team's alert is lost", Machine, "b-kkkk", "some pages lost, error");
+        row("one team's alert is lost", Machine, "b-kkkk", "some pages missing, error");
         row("late and twice", Machine, "kbkkkk kkbkkk", "a late page, error");
         row("a rare duplicate", Alertmanager, "kkukkk", "one page, good");
         row("a split", GossipLink, "kkkkku kkukuk", "two pages, as intended, warning");
@@ -72,6 +72,15 @@ private Q_SLOTS:
             };
             QTEST(QString::fromStdString(joined(listVerdictRows(report), "; ", describe)), "expected");
         }
+    }
+
+    static void noFailureLooksBetterThanTheBaseline()
+    {
+        DrillReport report;
+        addFailure(report, FailedPart::Nothing, "bkkkk-");
+        addFailure(report, FailedPart::Prometheus, "kkkkkk");
+        QCOMPARE(joined(listVerdictRows(report), "; ", describeRow),
+            "Nothing at all: some pages missing; A Prometheus: no further harm");
     }
 };
 

@@ -72,12 +72,13 @@ private Q_SLOTS:
             "__tmp_exporter: node}}]}\n");
         writeTexts({{"conf/rules.yml", "groups: [{name: a, rules: [{alert: Busy, expr: node_load1 > 9}]}]\n"},
                        {"conf/alertmanager.yml",
-                           "route: {receiver: web, routes: [{matchers: [alertname=Busy, team!=db], receiver: wrong}]}\n"
+                           "route: {receiver: web, group_by: [alertname], routes: [{matchers: [alertname=Busy, "
+                           "team!=db], receiver: wrong}]}\n"
                            "receivers:\n- {name: web, webhook_configs: [{url: 'http://web.example/'}]}\n"
                            "- {name: wrong, webhook_configs: [{url: 'http://wrong.example/'}]}\n"}},
             m_folder.filePath("named"));
         const QString output = runHalab("drill @named --shard=1/1000", 0);
-        QVERIFY2(output.contains("web after") && !output.contains("wrong after"), qPrintable(output));
+        QVERIFY2(output.simplified().contains("no severity 1 rule web after"), qPrintable(output));
     }
 
     void exportNamesTheFaultThatItCorrects()
@@ -89,7 +90,7 @@ private Q_SLOTS:
                 rowsOf(drilled).contains("An Alertmanager: no page"),
             qPrintable(drilled));
         const QString exported = runHalab("export @flawed --target=debian --output=@corrected", 0);
-        QVERIFY2(exported.contains("corrects faults that your design still has") &&
+        QVERIFY2(exported.contains("the export has corrected its faults") &&
                 exported.contains("sends no alerts to alertmanager-2"),
             qPrintable(exported));
     }

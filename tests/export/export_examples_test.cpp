@@ -54,6 +54,7 @@ private Q_SLOTS:
                 deploy::formatImageTag(deploy::recommendedRelease(deploy::ServerKind::Prometheus).version));
             replaceAll(expected, "v0.34.0",
                 deploy::formatImageTag(deploy::recommendedRelease(deploy::ServerKind::Alertmanager).version));
+            replaceAll(expected, "group_by: ['job']", "group_by: ['job', alertname]");
             QVERIFY2(texts.contains(name), (name + " is not written").c_str());
             const auto mismatch = firstDifference(withoutComments(expected), withoutComments(texts[name]));
             QVERIFY2(mismatch.isEmpty(), (QByteArray::fromStdString(name) + " " + mismatch).constData());

@@ -254,7 +254,11 @@ private Q_SLOTS:
 
     void trialWaitsForSlowRule()
     {
-        const auto verdict = export_trial::runExportTrial(exportLab("lose-one-prometheus", "helm").value()).verdict;
+        auto exported = exportLab("lose-one-prometheus", "helm").value();
+        for (auto& file : exported.files) // Disable the lab's own rule, which would report the failure sooner.
+            for (auto& line : file.lines)
+                replaceAll(line.text, "expr: up == 0", "expr: up == 2");
+        const auto verdict = export_trial::runExportTrial(exported).verdict;
         const drill::VerdictRow* row = verdict->row(drill::FailedPart::Prometheus);
         QVERIFY2(row != nullptr && row->noticedAfter > std::chrono::minutes{5}, verdict->sentence.c_str());
     }

@@ -155,7 +155,8 @@ private Q_SLOTS:
         replaceAll(files["compose.yaml"], "services:\n", "services:\n  bridge: {image: example/bridge}\n");
         const auto verdict = export_trial::runExportTrial(exportFiles(files, "compose").value()).verdict;
         const QString caveats = joined(verdict->caveats, " ").c_str();
-        QVERIFY2(verdict->tone == drill::VerdictTone::Unknown, verdict->sentence.c_str());
+        QVERIFY2(verdict->tone == drill::VerdictTone::Error, verdict->sentence.c_str());
+        QCOMPARE(std::ranges::count(verdict->rows, drill::VerdictTone::Good, &drill::VerdictRow::tone), 0);
         QVERIFY2(caveats.contains("The receiver crew sends to bridge:82, where nothing answers.") &&
                 caveats.contains("for real: bridge:81"),
             qPrintable(caveats));
@@ -170,8 +171,6 @@ private Q_SLOTS:
         QVERIFY(!exports::verdictToShow(exported));
         QCOMPARE(joined(exports::summarizeExport(exported), " ", &exports::ExportSummaryLine::text),
             "1 of 1 alerts may be lost.");
-        exported.verdict->tone = drill::VerdictTone::Error;
-        QVERIFY(exports::verdictToShow(exported));
     }
 
     void findsUnreachableReceiver_data()

@@ -100,7 +100,7 @@ private Q_SLOTS:
     {
         writeTexts(readPairInput("compose", {{"absent(tide)", "cranes_idle > 2"}}), m_folder->path());
         const Ran ran = runHalab("pair @ --machine=10.0.0.11 --machine=10.0.0.12");
-        QVERIFY2(ran.code == 0 && ran.err.contains("some pages lost") && ran.err.contains("Flood need an exporter"),
+        QVERIFY2(ran.code == 0 && ran.err.contains("some pages missing") && ran.err.contains("Flood need an exporter"),
             ran.err.constData());
     }
 

@@ -25,7 +25,10 @@ rootcause::DeploymentDrillResult runDrill(const edit::FileTexts& files, DrillOpt
 
 QString describeResult(const rootcause::DeploymentDrillResult& result)
 {
-    std::string out = result.report.headline + "\n" + joined(result.report.caveats) + "\n";
+    std::string out =
+        result.report.headline + " " + result.report.summary + "\n" + joined(result.report.caveats) + "\n";
+    if (const auto& findings = result.report.findings; !findings.empty() && findings.front().isOpen())
+        out += findings.front().headline + "\n";
     for (const DrillDoubt& doubt : result.report.doubts)
         out += doubt.text + "\n";
     for (const DeliveryRow& row : result.report.deliveries)
@@ -125,7 +128,7 @@ std::vector<Case> cases()
         {"monitor labels",
             operated("job=\"horns\"",
                 R"(job="horns",namespace="dock",service="horns",container="alertmanager",endpoint="api")"),
-            "", "hold for what was tried", {{horn}}, DrillPromise::Noticed},
+            "", "No weak spot was found", {{horn}}, DrillPromise::Noticed},
         {"monitor of another port", operated("[{port: api}]", "[{port: web}]"), "not-scraped", "Nobody learns",
             {{horn}}, DrillPromise::Noticed},
         {"monitor renames the job",

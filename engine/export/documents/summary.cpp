@@ -164,15 +164,13 @@ std::string describeStep(const ExportResult& exported, const RunbookStep& step)
         return step.description + " In the simulation, this FAILED. See REPORT.md.";
     if (row == nullptr || !stopsPrometheus || row->noticedAfter == Duration{})
         return step.description;
-    return step.description + " In a simulation, this took " +
+    return step.description + " In a simulation, the first notification came after " +
         formatHumanDuration(std::chrono::ceil<std::chrono::seconds>(row->noticedAfter)) + ".";
 }
 
 std::optional<drill::ClusterVerdict> verdictToShow(const ExportResult& exported)
 {
-    const bool isMisleading = exported.verdict && exported.verdict->tone != drill::VerdictTone::Error &&
-        (exported.alertVerdicts.hasLosses() || !exported.newErrors.empty());
-    return isMisleading ? std::nullopt : exported.verdict;
+    return exported.alertVerdicts.hasLosses() || !exported.newErrors.empty() ? std::nullopt : exported.verdict;
 }
 
 } // namespace halab::exports

@@ -27,8 +27,8 @@ std::string describeNextStep(const ExportResult& exported, const std::string& re
 /// Returns a text such as "2 of 14 alerts are lost. 3 of 14 alerts may be lost.", or an empty string if none is.
 std::string describeLostAlerts(const AlertVerdicts& verdicts);
 
-/// Returns the verdict for the top of a summary. Returns std::nullopt if there is none, and if the export has lost
-/// alerts or gained errors that the verdict does not show, because it knows only the exported files.
+/// Returns the verdict for the top of a summary, or std::nullopt. Lost alerts and new errors take its place, because it
+/// knows only the exported files.
 std::optional<drill::ClusterVerdict> verdictToShow(const ExportResult& exported);
 
 /// Returns the description of `step`, with what the trial has found out about it. Not translated.

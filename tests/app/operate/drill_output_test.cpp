@@ -32,7 +32,11 @@ class DrillOutputTest : public QObject {
                 .story = {{.at = std::chrono::seconds{190}, .text = name, .isViolation = true}},
                 .alerts = {name}};
         };
-        DrillRow row{.failures = run.failures, .title = describeFailures(run.failures), .runs = 1, .runsDone = 1};
+        DrillRow row{.part = FailedPart::Prometheus,
+            .failures = run.failures,
+            .title = describeFailures(run.failures),
+            .runs = 1,
+            .runsDone = 1};
         row.cells.front() = {.verdict = DrillCell::Verdict::Broken, .text = "lost", .findingIndex = 0};
         const SourceLocation location{.file = name + ".yml", .line = 8};
         const rootcause::DrillRepair repair{.edits = {},
@@ -110,6 +114,7 @@ private Q_SLOTS:
         for (const QString& line : text.split('\n'))
             QVERIFY2(line.size() <= 100, qPrintable(line));
         output.result.report.findings.clear();
+        output.result.report.rows.front().cells.front() = {.verdict = drill::DrillCell::Verdict::Kept};
         QVERIFY(render(output, "text").count('\n') <= 25);
     }
 

@@ -248,8 +248,7 @@ private Q_SLOTS:
         student.find<QLineEdit>(QStringLiteral("exportNotifications"))
             ->setText(QStringLiteral("http://pager.example/"));
         QVERIFY(student.waitFor([&] { return page->isTrialFinished(); }));
-        QVERIFY2(summaryOf(*page).startsWith(QStringLiteral("An alert is lost")) &&
-                summaryOf(*page).contains(QStringLiteral("1 of 1 alerts is lost.")),
+        QVERIFY2(summaryOf(*page).section(u'\n', 0, 0).endsWith(QStringLiteral("1 of 1 alerts is lost.")),
             qPrintable(summaryOf(*page)));
         QVERIFY(student.find<QLabel>(QStringLiteral("exportMistake"))->text().contains(QStringLiteral("no effect")));
         lab.pictures(QStringLiteral("export-lost"));

@@ -76,7 +76,7 @@ class DrawingTest : public QObject {
         const auto saved = rootcause::loadLabDrillInput(cluster.session().asLabFiles());
         QVERIFY2(saved, (story + (saved ? "" : saved.error().toString())).c_str());
         Exercise reread;
-        reread.nodes = saved->cluster.nodes;
+        reread.nodes = saved->ownCluster().nodes;
         const auto snapshot = cluster.session().snapshot();
         QVERIFY2(describeLinks(wiringOf(reread)) == describeLinks(snapshot.links), story.c_str());
         for (const NodeView& node : snapshot.nodes)

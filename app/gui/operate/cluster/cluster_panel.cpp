@@ -339,7 +339,8 @@ void ClusterPanel::showCoverage()
             : isFullyChecked              ? tr("There is no further advice.")
                                           : tr("There is no further advice, but not everything could be checked."));
     QStringList lines;
-    for (const auto& sentence : lint::describeCheckedGroups(coverage))
+    // In a design, the picture shows which servers belong together.
+    for (const auto& sentence : m_isFromFiles ? lint::describeCheckedGroups(coverage) : std::vector<std::string>())
         lines << sanitizeLine(sentence);
     if (!coverage.gaps.empty())
         lines << tr("Not checked:");
