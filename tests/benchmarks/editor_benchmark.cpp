@@ -95,5 +95,10 @@ int main(int argc, char** argv)
         return std::ranges::count(live.verdict().rows, drill::VerdictTone::Error, &drill::VerdictRow::tone) > 0;
     });
     measureUntil("the others, with their causes", [&] { return live.isFinished(); });
+    edit("link");
+    for (const char* verb : {"unlink", "link", "unlink"}) {
+        measureUntil("the next verdict keeps all cores busy", [&] { return !live.verdict().scope.empty(); });
+        edit(verb);
+    }
     return 0;
 }

@@ -58,7 +58,7 @@ LiveVerdict::LiveVerdict(LabController& controller, LabPage& page, LabDrill& dri
     , m_drill(drill)
     , m_isAutomatic(hasCapability(Capability::Threads))
 {
-    constexpr auto startDelay = std::chrono::milliseconds{200};
+    constexpr auto startDelay = std::chrono::milliseconds{80};
     page.cluster()->panel()->addSection(makeSection());
     m_startTimer.setSingleShot(true);
     m_startTimer.setInterval(startDelay);
