@@ -6,7 +6,7 @@
 #
 # The tests do not reach the moments of these screenshots. Take them from the real window, at 1366 × 820:
 # - start: the start page without any progress
-# - weak-spots, export: the example of docs/clusters.md before "Fix it", and at its end
+# - weak-spots, export: "Start cluster" with one Alertmanager, and its export after "Fix it"
 # - drill: the finished drill of docs/examples/monitoring
 # - terminal: `halab run 2` at its first pause, in a terminal of 110 × 39
 set -euo pipefail
