@@ -20,7 +20,7 @@ class OneVerdictTest : public QObject {
     QString runHalab(QString line, int expectedCode) const
     {
         const Ran ran = run(ourProgram(), line.replace('@', m_folder.path() + '/').split(' '), 10 * hangLimit);
-        const QString out = ran.out + ran.err;
+        QString out = ran.out + ran.err;
         [&] { QVERIFY2(ran.code == expectedCode, qPrintable(line + "\n" + out)); }();
         return out;
     }

@@ -153,7 +153,7 @@ void LiveVerdict::show(const DrillUpdate& update)
     m_view->setVerdict(m_verdict, actions);
     m_simulateButton->setVisible(!m_isAutomatic);
     m_showAllButton->setVisible(update.isFinished && !update.result.report.rows.empty());
-    ClusterTools& tools = *m_page.cluster();
+    const ClusterTools& tools = *m_page.cluster();
     tools.verdictBar()->setSentence(sanitizeLine(m_verdict.sentence), roleOfTone(m_verdict.tone));
     tools.panel()->setExplainedRules(m_verdict.explainedRules);
     showMarks();
