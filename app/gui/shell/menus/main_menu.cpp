@@ -13,6 +13,7 @@
 #include "gui/session/lab_controller.h"
 #include "gui/shell/clusters/cluster_editing.h"
 #include "gui/shell/clusters/cluster_tools.h"
+#include "gui/shell/clusters/design_bars.h"
 #include "gui/shell/clusters/lab_drill.h"
 #include "gui/shell/clusters/lab_export.h"
 #include "gui/shell/clusters/live_verdict.h"
