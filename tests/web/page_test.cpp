@@ -62,8 +62,10 @@ private Q_SLOTS:
 
     void readOnlyFileIgnoresTyping()
     {
-        openApp("?page=clusters");
-        m_page->clickInOrder({"Start cluster", "hint, conf/prometheus.yml, line 13", "Show the file"});
+        openApp("");
+        QVERIFY(m_page->waitForWidget("The course"));
+        m_page->drop({qEnvironmentVariable("HALAB_SOURCE_DIR") + "/conf/high_availability"}, 600, 400);
+        m_page->clickInOrder({"warning, ", "Show the file"}); // There is no heartbeat.
         const QString file = "document.querySelector('textarea[readonly]')";
         QVERIFY(m_page->becomes(file + "?.selectionStart > 0"));
         const auto text = m_page->evaluate(file + ".value").toString();
