@@ -41,7 +41,45 @@ struct TopologyDisplayOptions {
 /// The height of the pane below the topology view during a step.
 enum class PaneHeight { Low, Normal, Tall };
 
-/// How a step arranges the window. Parsed from the `page` and `pane` keys of lab.yaml.
+/// A part of the window that the calm view leaves out until a step reveals it.
+enum class WindowPart {
+    Story, ///< The pane below the picture, with the story and the step's evidence.
+    Tabs, ///< The pages of a node other than that of the step.
+    Faults, ///< The buttons that stop, kill, pause and restart a clicked node.
+    Legend,
+    Positions, ///< The position of each Alertmanager, on its card.
+    Time, ///< The controls for pausing and for the speed.
+    Commands, ///< The guide's shell commands, and the addresses on the cards.
+};
+
+/// What the calm view shows during a step. Derived from the top-level `reveal` key of lab.yaml.
+struct CalmStage {
+    std::set<WindowPart> parts = {}; ///< What this step and the earlier ones have revealed.
+    std::set<std::string> hiddenNodes = {}; ///< The nodes that later steps reveal.
+
+    bool operator==(const CalmStage&) const = default;
+};
+
+/// Returns true if the window shows `part`. `calm` is std::nullopt outside the calm view.
+inline bool isRevealed(const std::optional<CalmStage>& calm, WindowPart part)
+{
+    return !calm || calm->parts.contains(part);
+}
+
+/// The action of a step's text, offered as a button on the card of its node.
+struct CardButton {
+    enum class Kind { Fault, NewSilence, ExpireSilence, OpenPage };
+
+    Kind kind = Kind::Fault;
+    std::string verb; ///< The verb of the text's action. For Kind::Fault, it is the fault's keyword.
+    std::string node; ///< In an Exercise, this may be a $name. A StepView has its value.
+    std::string label; ///< In an Exercise, this is English. A StepView has its translation.
+    std::string page = {}; ///< The ID of the inspector page for the same action. Empty for Kind::Fault.
+
+    bool operator==(const CardButton&) const = default;
+};
+
+/// How a step arranges the window. Parsed from the `page`, `pane` and `reveal` keys of lab.yaml.
 struct StepStage {
     std::string page = {}; ///< The ID of the inspector page that a click on a node opens. Empty for the first page.
     std::set<NodeKind> nodeKinds = {}; ///< The nodes to which `page` applies. If empty, it applies to all but targets.
@@ -50,6 +88,8 @@ struct StepStage {
     PaneHeight paneHeight = PaneHeight::Normal;
     /// The faults of the solution. Their buttons keep their labels on a narrow card.
     std::set<std::string> faults = {};
+    std::optional<CalmStage> calm = {}; ///< std::nullopt if the lab has no calm view.
+    std::optional<CardButton> button = {}; ///< Only the steps of a lab with a calm view have one.
 
     bool appliesTo(NodeKind kind) const
     {

@@ -74,6 +74,38 @@ const ActionDefinition* findActionDefinition(std::string_view verb)
     return found == actionTable.end() ? nullptr : found;
 }
 
+struct CardButtonDefinition {
+    std::string_view verb;
+    CardButton::Kind kind;
+    const char* label; ///< Marked for translation.
+    const char* page;
+};
+
+/// The actions other than faults that a card can have a button for.
+constexpr auto cardButtonTable = std::to_array<CardButtonDefinition>({
+    {"silence", CardButton::Kind::NewSilence, I18n::trNoop("New silence…"), "silences"},
+    {"expire", CardButton::Kind::ExpireSilence, I18n::trNoop("Expire the silence"), "silences"},
+    {"silences", CardButton::Kind::OpenPage, I18n::trNoop("Show silences"), "silences"},
+    {"decisions", CardButton::Kind::OpenPage, I18n::trNoop("Show decisions"), "groups"},
+});
+
+std::optional<CardButton> cardButtonFor(const TextAction& action)
+{
+    if (action.arguments.empty() || TextAction::isOpenArgument(action.arguments.front()))
+        return std::nullopt;
+    const auto& node = action.arguments.front();
+    if (const auto* fault = faultNamed(action.verb)) {
+        if (fault->button != FaultDefinition::Button::OnCard || action.arguments.size() > 1)
+            return std::nullopt;
+        return CardButton{.verb = action.verb, .node = node, .label = std::string(fault->label)};
+    }
+    const auto* found = std::ranges::find(cardButtonTable, action.verb, &CardButtonDefinition::verb);
+    if (found == cardButtonTable.end())
+        return std::nullopt;
+    return CardButton{
+        .kind = found->kind, .verb = action.verb, .node = node, .label = found->label, .page = found->page};
+}
+
 /// Returns how many arguments of a fault name nodes, machines or zones.
 std::size_t countFaultTargets(const FaultDefinition& fault, const TextAction& action)
 {
@@ -123,6 +155,13 @@ public:
                           : phrase(I18n::tr("Press *%2* on %1"), {targets, label});
         return action.arguments.size() > 1 ? phrase(I18n::tr("Press *%2* on %1"), {targets, label})
                                            : phrase(I18n::tr("Click %1, then *%2*"), {targets, label});
+    }
+
+    std::string forButton(const CardButton& button, const TextAction& action) const
+    {
+        const auto pattern = button.kind == CardButton::Kind::NewSilence ? I18n::tr("Press *%2* on %1, then *Create*")
+                                                                         : I18n::tr("Press *%2* on %1");
+        return phrase(pattern, {names(action, 1), I18n::tr(button.label.c_str())});
     }
 
     std::string forAction(const ActionDefinition& definition, const TextAction& action, const Exercise& exercise) const
@@ -252,6 +291,16 @@ std::vector<TextAction> findTextActions(std::string_view text)
     return out;
 }
 
+std::optional<CardButton> findCardButton(std::string_view text)
+{
+    for (const auto& action : findTextActions(text))
+        if (auto button = cardButtonFor(action))
+            return button;
+    return std::nullopt;
+}
+
+bool performsAction(const CardButton& button, const TextAction& action) { return cardButtonFor(action) == button; }
+
 bool resolveActionVariables(TextAction& action, const ActionVariableResolver& resolve)
 {
     bool isComplete = true;
@@ -325,6 +374,8 @@ std::string wordAction(
     std::string out;
     if (exercise.controls == Controls::Terminal)
         out = terminalInstruction(action);
+    else if (const auto button = action.hasCardButton ? cardButtonFor(action) : std::nullopt)
+        out = WindowInstruction(format).forButton(*button, action);
     else if (fault != nullptr)
         out = WindowInstruction(format).forFault(*fault, action);
     else if (definition != nullptr)

@@ -23,12 +23,17 @@ struct TextAction {
 
     std::string verb;
     std::vector<std::string> arguments = {};
+    bool hasCardButton = false; ///< True if the node's card has a button for it, which the instruction then names.
 };
 
 /// Parses the content of a placeholder, such as "do stop app-1". Returns std::nullopt if it is not an action.
 std::optional<TextAction> parseTextAction(std::string_view placeholder);
 /// Returns the actions that `text` names, in order.
 std::vector<TextAction> findTextActions(std::string_view text);
+/// Returns the button for the first action in `text` that can be one, or std::nullopt.
+std::optional<CardButton> findCardButton(std::string_view text);
+/// Returns true if `button` performs `action`. Neither may have its variables resolved.
+bool performsAction(const CardButton& button, const TextAction& action);
 
 /// Returns the value of a variable, role or timing value, or std::nullopt if it has none yet.
 using ActionVariableResolver = std::function<std::optional<std::string>(const std::string& name)>;

@@ -10,6 +10,9 @@ objectives:
 runtimes: [loopback, simulated]
 seed: 42
 picture: [samples, phone]
+reveal:
+  stop: {parts: [faults, time]}
+  one: {parts: [story, legend, positions, tabs, try]}
 
 # The workshop's files are mounted as they are; "classroom" shortens these values in them.
 # halab: allow reminder-by-turns (the workshop has these values; no reminder falls into the lesson)

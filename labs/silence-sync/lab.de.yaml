@@ -22,14 +22,14 @@ texts:
   - en: Create a silence on alertmanager-2
     de: Eine Silence auf alertmanager-2 anlegen
   - en: |-
-      An Alertmanager notifies the person on call. If it fails, nobody is notified, so there are two.
+      An Alertmanager notifies the person on call. If it fails, nobody is notified, so there are two. They keep in touch by gossip.
 
       You will work on a few servers tonight. Silence their alert `InstanceDown` for two hours:
 
       1. {{do silence alertmanager-2 alertname=InstanceDown 2h}}.
       2. Watch **alertmanager-1**.
     de: |-
-      Ein Alertmanager benachrichtigt die Bereitschaft. Fällt er aus, wird niemand benachrichtigt. Darum gibt es zwei.
+      Ein Alertmanager benachrichtigt die Bereitschaft. Fällt er aus, wird niemand benachrichtigt. Darum gibt es zwei. Sie halten per Gossip Kontakt.
 
       Du arbeitest heute Nacht an ein paar Servern. Schalte ihren Alarm `InstanceDown` für zwei Stunden stumm:
 

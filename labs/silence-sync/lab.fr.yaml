@@ -22,14 +22,14 @@ texts:
   - en: Create a silence on alertmanager-2
     fr: Créer un silence sur alertmanager-2
   - en: |-
-      An Alertmanager notifies the person on call. If it fails, nobody is notified, so there are two.
+      An Alertmanager notifies the person on call. If it fails, nobody is notified, so there are two. They keep in touch by gossip.
 
       You will work on a few servers tonight. Silence their alert `InstanceDown` for two hours:
 
       1. {{do silence alertmanager-2 alertname=InstanceDown 2h}}.
       2. Watch **alertmanager-1**.
     fr: |-
-      Un Alertmanager notifie l'astreinte. S'il tombe en panne, personne n'est notifié. Il y en a donc deux.
+      Un Alertmanager notifie l'astreinte. S'il tombe en panne, personne n'est notifié. Il y en a donc deux. Ils restent en contact par gossip.
 
       Cette nuit, vous intervenez sur quelques serveurs. Mettez leur alerte `InstanceDown` sous silence pendant deux heures :
 

@@ -10,6 +10,9 @@ objectives:
 runtimes: [loopback, simulated]
 seed: 42
 picture: [silences, phone]
+reveal:
+  look: {nodes: [webhook], parts: [try]}
+  verify: {parts: [tabs]}
 
 # halab: allow reminder-by-turns (the workshop has these values; no reminder falls into the lesson)
 timings:
@@ -84,7 +87,7 @@ steps:
   - id: create
     title: Create a silence on alertmanager-2
     text: |-
-      An Alertmanager notifies the person on call. If it fails, nobody is notified, so there are two.
+      An Alertmanager notifies the person on call. If it fails, nobody is notified, so there are two. They keep in touch by gossip.
 
       You will work on a few servers tonight. Silence their alert `InstanceDown` for two hours:
 

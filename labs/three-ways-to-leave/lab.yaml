@@ -10,6 +10,10 @@ objectives:
 runtimes: [loopback, simulated]
 seed: 42
 picture: [log, phone]
+reveal:
+  predict: {parts: [positions]}
+  break-1: {nodes: [prometheus-1, app-1, app-2, app-3], parts: [faults, time, tabs]}
+  stop: {parts: [story, legend, try]}
 
 # By its name alertmanager-1 is always at position 0. A crash is noticed only after the notification is due, so that
 # alertmanager-2 waits its turn.

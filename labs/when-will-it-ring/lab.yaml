@@ -10,6 +10,9 @@ objectives:
 runtimes: [loopback, simulated]
 seed: 42
 picture: [phone, reminders]
+reveal:
+  first: {parts: [faults, time, story, legend, positions]}
+  second: {parts: [tabs, try]}
 
 timings:
   workshop:

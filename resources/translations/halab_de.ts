@@ -13988,6 +13988,26 @@ hochverfügbar</translation>
             <numerusform>%n typische Ausfälle wurden simuliert. halab drill probiert mehr.</numerusform>
         </translation>
     </message>
+    <message>
+        <source>New silence…</source>
+        <translation>Neue Silence…</translation>
+    </message>
+    <message>
+        <source>Expire the silence</source>
+        <translation>Silence beenden</translation>
+    </message>
+    <message>
+        <source>Show silences</source>
+        <translation>Silences zeigen</translation>
+    </message>
+    <message>
+        <source>Show decisions</source>
+        <translation>Entscheidungen zeigen</translation>
+    </message>
+    <message>
+        <source>Press *%2* on %1, then *Create*</source>
+        <translation>Klick bei %1 auf *%2*, dann auf *Anlegen*</translation>
+    </message>
 </context>
 <context>
     <name>InspectorPages</name>
@@ -20237,6 +20257,14 @@ Die Zeiten wählst du auf der Seite „Alle Übungen“.</translation>
         <source>Present</source>
         <translation>Präsentieren</translation>
     </message>
+    <message>
+        <source>Show everything</source>
+        <translation>Alles zeigen</translation>
+    </message>
+    <message>
+        <source>Show all nodes, panes and controls from now on. The menu “…” switches back.</source>
+        <translation>Ab jetzt alle Knoten, Bereiche und Bedienelemente zeigen. Das Menü „…“ schaltet zurück.</translation>
+    </message>
 </context>
 <context>
     <name>halab::app::LabList</name>
@@ -22018,6 +22046,10 @@ Firing: Alarme, die in Prometheus gerade firing sind.</translation>
     <message>
         <source>The last step is done.</source>
         <translation>Der letzte Schritt ist erledigt.</translation>
+    </message>
+    <message>
+        <source>The step is done.</source>
+        <translation>Der Schritt ist erledigt.</translation>
     </message>
 </context>
 <context>

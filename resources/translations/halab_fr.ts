@@ -13988,6 +13988,26 @@ en haute disponibilité</translation>
             <numerusform>%n pannes typiques ont été simulées. halab drill en essaie davantage.</numerusform>
         </translation>
     </message>
+    <message>
+        <source>New silence…</source>
+        <translation>Nouveau silence…</translation>
+    </message>
+    <message>
+        <source>Expire the silence</source>
+        <translation>Terminer le silence</translation>
+    </message>
+    <message>
+        <source>Show silences</source>
+        <translation>Voir les silences</translation>
+    </message>
+    <message>
+        <source>Show decisions</source>
+        <translation>Voir les décisions</translation>
+    </message>
+    <message>
+        <source>Press *%2* on %1, then *Create*</source>
+        <translation>Cliquez sur *%2* pour %1, puis sur *Créer*</translation>
+    </message>
 </context>
 <context>
     <name>InspectorPages</name>
@@ -20237,6 +20257,14 @@ Les durées se choisissent sur la page « Tous les exercices ».</translation>
         <source>Present</source>
         <translation>Présenter</translation>
     </message>
+    <message>
+        <source>Show everything</source>
+        <translation>Tout afficher</translation>
+    </message>
+    <message>
+        <source>Show all nodes, panes and controls from now on. The menu “…” switches back.</source>
+        <translation>Afficher désormais tous les nœuds, panneaux et boutons. Le menu «&#xa0;…&#xa0;» permet de revenir en arrière.</translation>
+    </message>
 </context>
 <context>
     <name>halab::app::LabList</name>
@@ -22018,6 +22046,10 @@ Firing : alertes actuellement firing dans Prometheus.</translation>
     <message>
         <source>The last step is done.</source>
         <translation>La dernière étape est terminée.</translation>
+    </message>
+    <message>
+        <source>The step is done.</source>
+        <translation>L&apos;étape est terminée.</translation>
     </message>
 </context>
 <context>

@@ -48,6 +48,8 @@ public:
             QSettings().setValue(pauses, false); // a lab's own pauses are for tests that ask for them
         if (const auto details = QStringLiteral("details"); !QSettings().contains(details))
             QSettings().setValue(details, true); // lesson_layout_test.cpp is about the view without them
+        if (const auto everything = QStringLiteral("showEverything"); !QSettings().contains(everything))
+            QSettings().setValue(everything, true); // calm_view_test.cpp is about the calm view
         m_window = std::make_unique<app::MainWindow>(labsFolder);
         m_window->drill().liveVerdict().setAutomatic(false); // for tests that ask for it, because it takes all cores
         // tests/manual/pictures.sh takes the README's pictures on loopback.

@@ -104,17 +104,18 @@ private Q_SLOTS:
         m_page->saveScreenshot("web_drill");
     }
 
+    /// This test and the next one use the calm view, and the buttons on its cards.
     void completesFirstExercise()
     {
         openApp("?lab=silence-sync");
         QVERIFY(m_page->waitForWidget("STEP 1"));
-        m_page->clickInOrder({"alertmanager-2", "Silences", "New silence", "Create"});
+        m_page->clickInOrder({"New silence", "Create"});
         QVERIFY(m_page->waitForWidget("alertmanager-2 has sent a gossip packet"));
         m_page->saveScreenshot("web_silence_on_its_way");
         m_page->clickInOrder({"Continue", "Next step"});
-        m_page->clickInOrder({"alertmanager-1", "Silences", "Send a test alert",
+        m_page->clickInOrder({"Show silences", "Send a test alert",
             "How did alertmanager-1 get the silence? alertmanager-2 sent it", "Next step"});
-        m_page->clickInOrder({"Expire silence", "Next step", "Send a test alert", "Show the result"});
+        m_page->clickInOrder({"Expire the silence", "Next step", "Send a test alert", "Show the result"});
         QVERIFY(m_page->waitForWidget("Passed: 100 of 100 points"));
         m_page->saveScreenshot("web_silence_sync");
     }
@@ -124,10 +125,10 @@ private Q_SLOTS:
         openApp("?lab=lose-one-prometheus");
         QVERIFY(m_page->waitForWidget("STEP 1"));
         m_page->clickInOrder({"One more", "Answer", "Next step"}); // predicts one notification; its time is a guess
-        m_page->clickInOrder({"prometheus-2", "Stop prometheus-2", "Continue", "Next step"});
-        m_page->clickInOrder({"alertmanager-2", "Decisions",
-            "How did the entry get into its notification log? The sender", "Next step"});
-        m_page->clickInOrder({"prometheus-2", "Start prometheus-2", "Show the result"});
+        m_page->clickInOrder({"Stop, prometheus-2", "Continue", "Next step"});
+        m_page->clickInOrder(
+            {"Show decisions", "How did the entry get into its notification log? The sender", "Next step"});
+        m_page->clickInOrder({"Start, prometheus-2", "Show the result"});
         QVERIFY(m_page->waitForWidget("Passed: 100 of 100 points"));
         m_page->saveScreenshot("web_lose_one_prometheus");
     }

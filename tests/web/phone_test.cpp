@@ -15,6 +15,12 @@ class WebPhoneTest : public QObject {
 
     static constexpr int portraitWidth = 390, portraitHeight = 844;
 
+    static QList<int> tappableRoles()
+    {
+        return {QAccessible::Button, QAccessible::CheckBox, QAccessible::RadioButton, QAccessible::PageTab,
+            QAccessible::ListItem};
+    }
+
     void tapAt(const QJsonObject& widget)
     {
         const QJsonArray finger{QJsonObject{{"x", widget["x"]}, {"y", widget["y"]}}};
@@ -28,10 +34,7 @@ class WebPhoneTest : public QObject {
         for (const auto& name : names) {
             QJsonObject widget;
             const auto isStationary = [&] {
-                const auto before = std::exchange(widget,
-                    m_page->find(name,
-                        {QAccessible::Button, QAccessible::CheckBox, QAccessible::RadioButton, QAccessible::PageTab,
-                            QAccessible::ListItem}));
+                const auto before = std::exchange(widget, m_page->find(name, tappableRoles()));
                 return !widget.isEmpty() && widget["x"] == before["x"] && widget["y"] == before["y"];
             };
             QVERIFY2(eventually(isStationary, WebAppTab::timeoutMs), qPrintable("there is no " + name));
@@ -72,8 +75,8 @@ private Q_SLOTS:
 
     void distantTapsAreNotDoubleClick()
     {
-        const auto storyTab = m_page->find("Story"), topologyTab = m_page->find("Picture");
-        tapAt(storyTab);
+        const auto guideTab = m_page->find("Guide", tappableRoles()), topologyTab = m_page->find("Picture");
+        tapAt(guideTab);
         tapAt(topologyTab);
         QVERIFY(m_page->waitForWidget("Picture of the cluster"));
     }
@@ -95,7 +98,7 @@ private Q_SLOTS:
 
     void dialogFitsInBothOrientations()
     {
-        tap({"alertmanager-2", "Inspect", "Silences", "New silence"});
+        tap({"alertmanager-2", "Silences", "New silence"});
         const QString fits = "((box) => box.left >= 0 && box.top >= 0 && box.right <= innerWidth && box.bottom <= "
                              "innerHeight)(frame.getBoundingClientRect())";
         QVERIFY(waitForDialog(fits));
@@ -111,7 +114,8 @@ private Q_SLOTS:
     void showsPauseOnEveryTab()
     {
         tap({"Create"});
-        for (const char* tab : {"alertmanager-2", "Story", "Picture", "Guide"}) {
+        QVERIFY(m_page->waitForWidget("Picture of the cluster")); // it has the packet
+        for (const char* tab : {"alertmanager-2", "Picture", "Guide"}) {
             tap({tab});
             QVERIFY2(
                 m_page->waitForWidget("alertmanager-2 has sent a gossip packet") && m_page->waitForWidget("Continue"),

@@ -34,6 +34,9 @@ private Q_SLOTS:
         QVERIFY(waitForAnnouncement("Step 1 of 4: Create a silence on alertmanager-2"));
         QVERIFY(waitForNode("heading", "Create a silence on alertmanager-2"));
         QVERIFY(find("radio", "").isEmpty()); // the choices of step 2 are not exposed yet
+        QVERIFY(waitForNode("button", "New silence…, alertmanager-2"));
+        activate("button", "Show everything");
+        QVERIFY(waitForNode("button", "webhook"));
         activate("button", "alertmanager-2");
         activate("tab", "Silences");
         activate("button", "New silence");

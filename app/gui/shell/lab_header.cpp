@@ -78,6 +78,7 @@ LabHeader::LabHeader(LabController& controller, RewindController& rewind, QWidge
     , m_liveIndicator(new QLabel(this))
     , m_speed(new ComboBox(this))
     , m_details(new QToolButton(this))
+    , m_everything(new QToolButton(this))
     , m_worldBadge(new QToolButton(this))
     , m_worlds(new Worlds(controller, m_worldBadge))
     , m_export(addButton("export", Symbol::Folder, tr("Export for real servers"), QStringLiteral("Ctrl+Shift+S")))
@@ -92,6 +93,7 @@ LabHeader::LabHeader(LabController& controller, RewindController& rewind, QWidge
     clock()->setAccessibleName(tr("Time since the lab started"));
     makeSpeedBox();
     setUpDetailsButton();
+    setUpEverythingButton();
     attachPopupMenu(*m_more, new QMenu(m_more));
     buildLayout();
     connect(m_back, &QToolButton::clicked, this, &LabHeader::backRequested);
@@ -141,6 +143,25 @@ void LabHeader::setUpDetailsButton()
     connect(m_details, &QToolButton::clicked, this, &LabHeader::detailsRequested);
 }
 
+void LabHeader::setUpEverythingButton()
+{
+    m_everything->setObjectName(QStringLiteral("showEverything"));
+    m_everything->setText(tr("Show everything"));
+    m_everything->setToolTip(tr("Show all nodes, panes and controls from now on. The menu “…” switches back."));
+    m_everything->setFocusPolicy(Qt::StrongFocus);
+    connect(m_everything, &QToolButton::clicked, this, [this] {
+        m_more->setFocus(Qt::OtherFocusReason); // the button is about to disappear
+        Q_EMIT everythingRequested(true);
+    });
+}
+
+void LabHeader::setCalmStage(const std::optional<lab::CalmStage>& stage, bool isAvailable)
+{
+    m_isCalmViewAvailable = isAvailable;
+    if (std::exchange(m_calmStage, stage) != stage)
+        updateLayout();
+}
+
 void LabHeader::setSteps(StepBar* steps)
 {
     m_steps = steps;
@@ -180,7 +201,7 @@ void LabHeader::buildLayout()
     row()->addWidget(m_positionLabel);
     row()->addStretch(1);
     for (QWidget* widget : std::initializer_list<QWidget*>{
-             m_liveIndicator, clock(), m_export, m_reset, m_time, m_pause, m_speed, m_details})
+             m_liveIndicator, clock(), m_export, m_reset, m_time, m_pause, m_speed, m_details, m_everything})
         row()->addWidget(widget);
     row()->addWidget(m_worldBadge, 0, Qt::AlignVCenter);
     row()->addSpacing(4);
@@ -203,6 +224,11 @@ void LabHeader::fillMoreMenu()
     menu->addAction(tr("Present"), this, &LabHeader::presentRequested)->setIcon(presentIcon(color));
     menu->addAction(tr("Light or dark"), this, &LabHeader::themeToggleRequested)
         ->setIcon(symbolIcon(Symbol::Theme, color));
+    if (m_isCalmViewAvailable) {
+        auto* everything = menu->addAction(tr("Show everything"), this, &LabHeader::everythingRequested);
+        everything->setCheckable(true);
+        everything->setChecked(!m_calmStage);
+    }
     if (m_isExercise && m_details->isHidden() && !m_hasOpenIncident) {
         auto* details = menu->addAction(tr("Details"), this, &LabHeader::detailsRequested);
         details->setCheckable(true);
@@ -350,14 +376,16 @@ void LabHeader::updateVisibility()
     for (auto* button : {m_export, m_reset})
         button->setVisible(m_isExercise && m_details->isChecked() && width >= allControlsWidthMin);
     // Details must not change this button, because that would move Pause.
-    m_present->setVisible(!m_isSmall && !m_hasOpenIncident && (m_isExercise || width >= allControlsWidthMin));
+    m_present->setVisible(
+        !m_isSmall && !m_calmStage && !m_hasOpenIncident && (m_isExercise || width >= allControlsWidthMin));
     m_present->setToolButtonStyle(
         m_isExercise && width >= allControlsWidthMin ? Qt::ToolButtonTextBesideIcon : Qt::ToolButtonIconOnly);
-    m_worldBadge->setVisible(!m_isSmall && m_isExercise);
+    m_worldBadge->setVisible(!m_isSmall && !m_calmStage && m_isExercise);
     if (m_commandBar)
         m_commandBar->setRoom(
             (width - (isNarrow(*parentWidget()) ? titleAndTimeWidth / 2 : titleAndTimeWidth)) * Theme::letter());
-    m_details->setVisible(m_isExercise && !m_hasOpenIncident && !isNarrow(*parentWidget()));
+    m_details->setVisible(m_isExercise && !m_hasOpenIncident && !m_calmStage && !isNarrow(*parentWidget()));
+    m_everything->setVisible(m_calmStage && !isNarrow(*parentWidget()));
     if (m_steps)
         m_steps->setVisible(m_isExercise && !m_hasOpenIncident);
     if (m_isExercise)
@@ -386,7 +414,13 @@ void LabHeader::updateTimeControls()
     const bool isLive = m_rewind.isLive();
     m_pause->setIcon(symbolIcon(!isLive ? Symbol::Live : isPaused ? Symbol::Play : Symbol::Pause, colors.text));
     updatePauseButtonText();
-    m_liveIndicator->setVisible(!clock()->isHidden() || m_hasEnded || isPaused || !isLive);
+    const bool showsTime = lab::isRevealed(m_calmStage, lab::WindowPart::Time);
+    // The guide or the caption offers the way out of a pause that has a reason.
+    const bool needsButton = showsTime || !isLive ||
+        (isPaused && !m_controller.waitsBeforeStep() && m_controller.pauseReason().text.empty());
+    m_speed->setVisible(showsTime);
+    m_pause->setVisible(needsButton);
+    m_liveIndicator->setVisible(!clock()->isHidden() || m_hasEnded || (isPaused && needsButton) || !isLive);
     for (QWidget* widget : std::initializer_list<QWidget*>{m_pause, m_speed, m_time})
         widget->setEnabled((!m_hasEnded || widget == m_time) && m_controller.canControlTime());
     if (m_hasBegun && !m_hasEnded)

@@ -6,6 +6,8 @@
 #include "exercise/snapshot.h"
 #include "gui/workspace/panes/run_header_bar.h"
 
+#include <optional>
+
 class QComboBox;
 class QMenu;
 
@@ -47,6 +49,9 @@ public:
     bool isSmall() const { return m_isSmall; }
     /// Sets the state of the Details button. Only an exercise has the button; a cluster always shows the details.
     void setHasDetails(bool hasDetails, bool isExercise);
+    /// Leaves out what the calm view has not revealed yet. `stage` is std::nullopt outside that view. If `isAvailable`,
+    /// the "More" menu switches it on and off.
+    void setCalmStage(const std::optional<lab::CalmStage>& stage, bool isAvailable);
     void setSteps(StepBar* steps);
     /// Places a button that is visible only in a lab with incidents.
     void setIncidentButton(QWidget* button);
@@ -67,6 +72,7 @@ Q_SIGNALS:
     void presentRequested();
     void themeToggleRequested();
     void detailsRequested(bool on);
+    void everythingRequested(bool on); ///< The user leaves the calm view, or returns to it.
 
 protected:
     bool event(QEvent* event) override;
@@ -74,6 +80,7 @@ protected:
 private:
     void makeSpeedBox();
     void setUpDetailsButton();
+    void setUpEverythingButton();
     void buildLayout();
     void updateVisibility();
     void onPauseClicked();
@@ -95,6 +102,8 @@ private:
     QString m_timing, m_summary;
     Time m_clockToolTipTime = zeroTime; ///< Lab time for which the clock's tooltip was last updated.
     bool m_hasBegun = false, m_hasEnded = false, m_isSmall = false, m_isExercise = true, m_hasOpenIncident = false;
+    std::optional<lab::CalmStage> m_calmStage;
+    bool m_isCalmViewAvailable = false;
     QList<QAction*> m_layerActions;
     DesignCommandBar* m_commandBar = nullptr;
 
@@ -108,6 +117,7 @@ private:
     QLabel* m_liveIndicator;
     QComboBox* m_speed;
     QToolButton* m_details;
+    QToolButton* m_everything;
     QToolButton* m_worldBadge;
     /// Controls the header's runtime badge (m_worldBadge). The badge's menu switches the lab between runtimes, such as
     /// simulated and loopback.

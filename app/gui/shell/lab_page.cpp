@@ -16,6 +16,7 @@
 #include "gui/operate/cluster/design_palette.h"
 #include "gui/operate/editor/edit_commands.h"
 #include "gui/session/lab_controller.h"
+#include "gui/shell/calm_view.h"
 #include "gui/shell/clusters/cluster_editing.h"
 #include "gui/shell/clusters/cluster_tools.h"
 #include "gui/shell/clusters/design_bars.h"
@@ -83,6 +84,7 @@ LabPage::LabPage(LabController& controller, QWidget* parent)
     , m_status(new LabStatus(this))
     , m_announcer(new Announcer(this))
     , m_keys(std::make_unique<PaneNavigator>(*m_run, *m_header, *m_left))
+    , m_calmView(new CalmView(controller, *this))
 {
     m_left->addWidget(m_guide);
     m_left->addWidget(m_cluster->sidePanel());
@@ -159,6 +161,13 @@ void LabPage::connectLab()
     connect(&m_controller, &LabController::rawEventsReceived, rewind(), &RewindController::recordEvents);
     connect(&m_controller, &LabController::eventsArrived, rewind(), &RewindController::addEvents);
     connect(&m_controller, &LabController::eventsArrived, m_director, &StepDirector::addEvents);
+    connect(&m_controller, &LabController::rawEventsReceived, m_director, &StepDirector::noteActions);
+    const auto showPause = [this] {
+        if (m_controller.pauseReason().byLab)
+            m_director->showPause();
+    };
+    // Queued, because the action that has led to the pause may be among the events that follow the signal.
+    connect(&m_controller, &LabController::pauseChanged, m_director, showPause, Qt::QueuedConnection);
     connect(&m_controller, &LabController::messagesMoved, rewind(), &RewindController::showMessages);
     connect(&m_controller, &LabController::refused, m_message, &MessageBar::showMessage);
     connect(&m_controller, &LabController::notice, m_message, &MessageBar::showMessage);
@@ -273,8 +282,12 @@ void LabPage::connectEditing()
 void LabPage::connectStory()
 {
     // Behind a design's routes and a step's evidence.
-    bottomPane()->addPage(
-        {.id = QStringLiteral("story"), .title = tr("Story"), .page = m_story, .tools = m_story->tools()}, 2);
+    bottomPane()->addPage({.id = QStringLiteral("story"),
+                              .title = tr("Story"),
+                              .page = m_story,
+                              .tools = m_story->tools(),
+                              .isOverview = true},
+        2);
     connect(&m_controller, &LabController::eventsArrived, m_story, &StepStoryPanel::addEvents);
     connect(m_guide, &GuidePanel::finishedStepShown, m_story, &StepStoryPanel::setReviewedStep);
     connect(m_guide, &GuidePanel::finishedStepShown, rewind(), &RewindController::setReviewedStep);
@@ -284,6 +297,7 @@ void LabPage::connectStory()
     connect(m_guide, &GuidePanel::stepShown, m_director, [this](int step) { // after the panes know the step's evidence
         if (m_snapshot)
             m_director->showStep(m_snapshot->guide, step);
+        m_calmView->showStep(step);
     });
     connect(m_story, &StepStoryPanel::eventRequested, rewind(), &RewindController::goToEvent);
     connect(m_story, &StepStoryPanel::nodeSelected, this, &LabPage::select);
@@ -344,6 +358,7 @@ void LabPage::resetRunState()
     m_story->clear();
     m_run->clear();
     m_director->clear();
+    m_calmView->clear();
     m_announcer->clear();
     m_status->begin();
     m_header->resetRunState();
@@ -564,6 +579,7 @@ void LabPage::updateLayout()
     m_run->legend()->setVisibleIfFits(!isCluster && !hasOpenIncident());
     bottomPane()->setPageVisibility(QStringLiteral("story"), isCluster || hasOpenIncident() ? Hidden : Always);
     bottomPane()->setHasDetails(hasDetails());
+    m_calmView->refresh();
 }
 
 } // namespace halab::app

@@ -17,6 +17,7 @@ namespace halab::app {
 
 class Announcer;
 class BranchController;
+class CalmView;
 class ClusterTools;
 class FailurePage;
 class GuidePanel;
@@ -151,6 +152,7 @@ private:
     LabStatus* m_status;
     Announcer* m_announcer;
     std::unique_ptr<PaneNavigator> m_keys;
+    CalmView* m_calmView;
     NodeCommands* m_nodeCommands = nullptr;
     IncidentControls* m_incident = nullptr;
 };

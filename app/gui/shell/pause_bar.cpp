@@ -10,6 +10,7 @@
 #include <QHBoxLayout>
 #include <QPushButton>
 
+#include <algorithm>
 #include <utility>
 
 namespace halab::app {
@@ -34,7 +35,7 @@ PauseBar::PauseBar(LabController& controller, RunPanes& run, QWidget* page)
     connect(&controller, &LabController::pauseChanged, this, &PauseBar::refresh);
     connect(&controller, &LabController::snapshotChanged, this, [this] {
         // A restored run is paused from its first snapshot.
-        if (isHidden() == m_controller.isPaused() || isFinished() != m_wasFinished)
+        if (isHidden() == m_controller.isPaused() || countResults() != m_resultCount)
             refresh();
     });
     connect(run.rewind(), &RewindController::moved, this, &PauseBar::refresh);
@@ -44,17 +45,30 @@ PauseBar::PauseBar(LabController& controller, RunPanes& run, QWidget* page)
 
 bool PauseBar::isFinished() const { return m_controller.snapshot() && m_controller.snapshot()->guide.finished; }
 
-bool PauseBar::offersGuide() const { return m_controller.waitsBeforeStep() || m_isResultUnseen; }
+int PauseBar::countResults() const
+{
+    const auto snapshot = m_controller.snapshot();
+    if (!snapshot)
+        return 0;
+    const auto hasResult = [](const lab::StepView& step) { return step.stage.calm && step.isDone(); };
+    return int(std::ranges::count_if(snapshot->guide.steps, hasResult)) + (isFinished() ? 1 : 0);
+}
+
+/// A pause matters more than the result of a step, but not more than that of the exercise.
+bool PauseBar::announcesResult() const { return m_isResultUnseen && (isFinished() || !m_controller.isPaused()); }
+
+bool PauseBar::offersGuide() const { return m_controller.waitsBeforeStep() || announcesResult(); }
 
 /// Shows the bar if the lab is paused and no visible pane explains why. The guide explains a wait before a step, and
 /// the topology view explains a pause at an event. A manual pause needs the bar only in a small window, whose header
-/// shows just a symbol. The bar also announces the end of the exercise until the guide has been on screen.
+/// shows just a symbol. The bar also announces a result until the guide has been on screen.
 void PauseBar::refresh()
 {
     const auto* panes = m_run.panes();
     const auto reason = m_controller.pauseReason().text;
-    const bool wasFinished = std::exchange(m_wasFinished, isFinished());
-    m_isResultUnseen = isFinished() && (m_isResultUnseen || !wasFinished) && !panes->showsGuide();
+    const int countBefore = std::exchange(m_resultCount, countResults());
+    m_isResultUnseen =
+        (m_resultCount == countBefore ? m_isResultUnseen : m_resultCount > countBefore) && !panes->showsGuide();
     const bool waitsForGuide = offersGuide();
     const bool isShownElsewhere = waitsForGuide ? panes->showsGuide()
         : reason.empty()                        ? panes->collapseLevel() != LabPanes::CollapseLevel::Everything
@@ -74,8 +88,8 @@ void PauseBar::refresh()
 
 std::string PauseBar::describeState() const
 {
-    if (m_isResultUnseen)
-        return tr("The last step is done.").toStdString();
+    if (announcesResult())
+        return (isFinished() ? tr("The last step is done.") : tr("The step is done.")).toStdString();
     if (const auto& reason = m_controller.pauseReason(); !reason.text.empty())
         return reason.text;
     return (offersGuide() ? tr("The step is done. The lab waits until you go on.") : tr("The lab is paused."))

@@ -68,7 +68,7 @@ std::string spokenSpeed(double speed)
 }
 
 FilledText fillPlaceholders(const std::string& source, const std::map<std::string, std::string>& facts, const Evidence& evidence,
-    TextFormat format)
+    TextFormat format, const std::optional<CardButton>& button)
 {
     const auto& exercise = evidence.exercise();
     const auto& text = exercise.shown(source);
@@ -86,6 +86,7 @@ FilledText fillPlaceholders(const std::string& source, const std::map<std::strin
         out.text += text.substr(from, at - from);
         from = end + 2;
         if (auto action = parseTextAction(name)) {
+            action->hasCardButton = button && performsAction(*button, *action);
             out.isComplete = resolveActionVariables(*action, resolve) && out.isComplete;
             out.text += wordAction(*action, exercise, format, out.text);
         } else {
@@ -103,9 +104,9 @@ std::string fillText(const std::string& text, const std::map<std::string, std::s
     return fillPlaceholders(text, facts, evidence).text;
 }
 
-std::string fillMarkdown(const std::string& text, const Evidence& evidence)
+std::string fillMarkdown(const std::string& text, const Evidence& evidence, const std::optional<CardButton>& button)
 {
-    return fillPlaceholders(text, {}, evidence, TextFormat::Markdown).text;
+    return fillPlaceholders(text, {}, evidence, TextFormat::Markdown, button).text;
 }
 
 void Judge::reset()

@@ -21,13 +21,13 @@ struct FilledText {
     bool isComplete = true; ///< False if a placeholder has no value now. It then appears as "…".
 };
 
-/// Translates a text of the lab and replaces its {{placeholders}}.
+/// Translates a text of the lab and replaces its {{placeholders}}. The action that `button` performs names that button.
 FilledText fillPlaceholders(const std::string& source, const std::map<std::string, std::string>& facts, const Evidence& evidence,
-    TextFormat format = TextFormat::Plain);
+    TextFormat format = TextFormat::Plain, const std::optional<CardButton>& button = {});
 /// Returns the text of fillPlaceholders(), complete or not.
 std::string fillText(const std::string& text, const std::map<std::string, std::string>& facts, const Evidence& evidence);
 /// Like fillText(), for a text that is displayed as Markdown.
-std::string fillMarkdown(const std::string& text, const Evidence& evidence);
+std::string fillMarkdown(const std::string& text, const Evidence& evidence, const std::optional<CardButton>& button = {});
 
 class Judge {
 public:

@@ -6,6 +6,7 @@
 #include "exercise/lab_files.h"
 #include "lab/loading/default_timing.h"
 #include "lab/loading/incident_loader.h"
+#include "lab/loading/load_reveal.h"
 #include "lab/loading/loading.h"
 #include "lab/loading/summary_cache.h"
 
@@ -171,6 +172,7 @@ void body(const yaml::Node& root, MapReader& fields, LabFiles& files, Exercise& 
     if (const auto* steps = fields.optional("steps"))
         loading::steps(*steps, out.steps, reading);
     out.picture = loading::picture(fields, reading).value_or(TopologyDisplayOptions{});
+    loading::readReveal(fields, out, reading);
     loading::readLabDemo(fields, out, reading);
     ending(fields, out, reading);
     if (reading.complaints.empty())
@@ -179,7 +181,7 @@ void body(const yaml::Node& root, MapReader& fields, LabFiles& files, Exercise& 
     if (!isExercise && !std::all_of(out.setup.begin(), out.setup.end(), isSilence))
         reading.complain(*root.find("setup"),
             "a lab without “steps” is a cluster of your own, whose “setup” can only contain “silence.create”");
-    for (const auto* key : {"finish", "grading", "picture"}) {
+    for (const auto* key : {"finish", "grading", "picture", "reveal"}) {
         if (const auto* one = isExercise ? nullptr : root.find(key))
             reading.complain(
                 *one, "“" + std::string(key) + "” needs “steps”; a lab without steps is a cluster of your own");

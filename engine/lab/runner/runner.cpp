@@ -210,7 +210,7 @@ void Runner::advance()
             progress.state = StepState::Passed;
             progress.attempt.applyOutcome(StepAttempt::Outcome::Passed, newest());
             progress.title = fillText(progress.step->title, {}, m_evidence);
-            progress.text = fillMarkdown(progress.step->text, m_evidence);
+            progress.text = fillMarkdown(progress.step->text, m_evidence, progress.step->stage.button);
             progress.takeaway = fillText(progress.step->takeaway, {}, m_evidence);
             m_record(kind::stepPassed, {{"step", progress.step->id}, {"title", progress.title}});
         }

@@ -169,14 +169,14 @@ StepView Runner::stepView(std::size_t index) const
     StepView out;
     out.id = progress.step->id;
     out.title = isDone ? progress.title : fillText(progress.step->title, {}, m_evidence);
-    out.text = isDone ? progress.text : fillMarkdown(progress.step->text, m_evidence);
+    out.text = isDone ? progress.text : fillMarkdown(progress.step->text, m_evidence, progress.step->stage.button);
     out.takeaway = progress.takeaway;
     out.continuesCount = continuesPredictedCount(m_exercise, index);
     if (progress.attempt.anchor().set && startsPredictedCount(m_exercise, index))
         out.countsFrom = progress.attempt.anchor().at;
     out.kind = progress.step->kind;
     out.topologyOptions = findStepDisplay(*progress.step, m_exercise);
-    out.stage = findStepStage(*progress.step, m_evidence);
+    out.stage = findStepStage(*progress.step, progress.attempt.anchor().event, m_evidence);
     out.playButtonText = m_exercise.shown(progress.step->playTitle);
     out.productionCommand = fillText(progress.step->production, {}, m_evidence);
     out.tryCommand = fillText(progress.step->tryCommand, {}, m_evidence);
@@ -251,7 +251,7 @@ StepView Runner::stepView(std::size_t index) const
         const bool timeHasCome = hint.afterAttempts > 0
             ? progress.attempt.failureCount() >= hint.afterAttempts
             : progress.currentSince != zeroTime && m_evidence.now() - progress.currentSince >= hint.after;
-        out.hints.push_back({.text = fillMarkdown(hint.say, m_evidence),
+        out.hints.push_back({.text = fillMarkdown(hint.say, m_evidence, progress.step->stage.button),
             .cost = hint.cost,
             .available = progress.state == StepState::Current,
             .shown = progress.hintsShown[i],

@@ -1,5 +1,9 @@
 #include "lab/runner/step_stage.h"
 
+#include "base/i18n.h"
+#include "cluster/nodes/faults.h"
+#include "lab/action_wording.h"
+
 #include <algorithm>
 
 namespace halab::lab {
@@ -34,11 +38,37 @@ StepEvidence defaultEvidence(const Exercise& exercise, const TopologyDisplayOpti
     return picture.samples ? StepEvidence::Samples : StepEvidence::Story;
 }
 
+/// Returns `button` with its node's name and its translated label, or std::nullopt if the node is not known yet.
+std::optional<CardButton> resolveCardButton(CardButton button, const Evidence& evidence)
+{
+    TextAction action{.verb = button.verb, .arguments = {button.node}};
+    if (!resolveActionVariables(
+            action, [&](const std::string& name) { return resolveName("{{" + name + "}}", evidence); }))
+        return std::nullopt;
+    button.node = action.arguments.front();
+    button.label = I18n::tr(button.label.c_str());
+    return button;
+}
+
+/// Returns true if the fault of `button` has started the step's clock, and still holds. It may have hit another node,
+/// if the step leaves the choice to the student.
+bool isFaultDone(const CardButton& button, const Step& step, EventId anchor, const Evidence& evidence)
+{
+    if (button.kind != CardButton::Kind::Fault || !step.anchor || anchor == 0)
+        return false;
+    const auto* fault = faultNamed(button.verb);
+    const auto* event = firstFit(*step.anchor, anchor, evidence);
+    return event != nullptr && fault->records(step.anchor->kind) && !fault->isPossibleIn(evidence.state(event->node));
+}
+
 } // namespace
 
-StepStage findStepStage(const Step& step, const Evidence& evidence)
+StepStage findStepStage(const Step& step, EventId anchor, const Evidence& evidence)
 {
     auto stage = step.stage;
+    if (stage.button)
+        stage.button = isFaultDone(*stage.button, step, anchor, evidence) ? std::nullopt
+                                                                          : resolveCardButton(*stage.button, evidence);
     for (const auto& action : step.solve)
         if (action.kind == Action::Kind::Fault && !step.challenge)
             stage.faults.insert(action.command.fault);

@@ -160,7 +160,7 @@ private Q_SLOTS:
         QVERIFY2(student.reaches(QStringLiteral("create")), student.story());
         const auto text = contextHelpText(student, QStringLiteral("accessibility-where"));
         for (const char* expected :
-            {"step 1 of 4", "alertmanager-2: ready", "Click alertmanager-2, open Silences", "WHAT HAPPENS NOW", "F9"})
+            {"step 1 of 4", "alertmanager-2: ready", "on alertmanager-2, then Create", "WHAT HAPPENS NOW", "F9"})
             QVERIFY2(text.contains(QLatin1String(expected)), qPrintable(text));
     }
 

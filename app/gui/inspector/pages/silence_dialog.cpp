@@ -75,10 +75,11 @@ SilenceDialog::SilenceDialog(LabAccess& controller, const QString& node, QWidget
     auto* title = new QLabel(windowTitle(), this);
     title->setFont(Theme::font(1.15, QFont::DemiBold));
     column->addWidget(title);
-    auto* about = new WrapLabel(this);
-    about->setText(tr("Matching alerts send no notifications. Gossip takes the silence to the Alertmanagers that this one can reach."));
-    about->setProperty("role", "muted");
-    column->addWidget(about);
+    m_about = new WrapLabel(this);
+    m_about->setText(tr("Matching alerts send no notifications. Gossip takes the silence to the Alertmanagers that "
+                        "this one can reach."));
+    m_about->setProperty("role", "muted");
+    column->addWidget(m_about);
     auto* form = new QFormLayout;
     form->setVerticalSpacing(10);
     form->setHorizontalSpacing(14);
@@ -88,7 +89,8 @@ SilenceDialog::SilenceDialog(LabAccess& controller, const QString& node, QWidget
     m_matchers->setObjectName(QStringLiteral("matchers"));
     m_matchers->setFont(Theme::mono());
     m_span = new ComboBox(this);
-    for (const auto& [text, minutes] : {std::pair{tr("15 minutes"), 15}, {tr("1 hour"), 60}, {tr("2 hours"), 120}, {tr("1 day"), 1440}})
+    for (const auto& [text, minutes] :
+        {std::pair{tr("15 minutes"), 15}, {tr("1 hour"), 60}, {tr("2 hours"), 120}, {tr("1 day"), 1440}})
         m_span->addItem(text, minutes);
     m_span->setCurrentIndex(2);
     m_author = new QLineEdit(QStringLiteral("student"), this);
@@ -106,7 +108,8 @@ SilenceDialog::SilenceDialog(LabAccess& controller, const QString& node, QWidget
     m_preview = new WrapLabel(this);
     m_preview->setProperty("role", "muted");
     m_preview->setAlignment(Qt::AlignLeft | Qt::AlignTop);
-    m_preview->setMinimumHeight(previewLines * QFontMetrics(Theme::font()).lineSpacing()); // else the window grows while one types
+    m_preview->setMinimumHeight(
+        previewLines * QFontMetrics(Theme::font()).lineSpacing()); // else the window grows while one types
     m_error = new WrapLabel(this);
     m_error->setProperty("role", "error");
     m_error->hide();
@@ -123,6 +126,18 @@ SilenceDialog::SilenceDialog(LabAccess& controller, const QString& node, QWidget
     connect(m_matchers, &QLineEdit::textChanged, this, &SilenceDialog::preview);
     preview();
     propose();
+}
+
+void SilenceDialog::makeInline()
+{
+    setWindowFlags(Qt::Widget);
+    setMinimumWidth(0);
+    layout()->setContentsMargins(14, 10, 14, 10);
+    layout()->setSpacing(8);
+    m_about->hide();
+    for (auto* field : {m_author, m_comment})
+        findChild<QFormLayout*>()->setRowVisible(field, false);
+    setFocusProxy(m_matchers);
 }
 
 /// What the exercise needs; else an alert that the node has now; else one that a rule could fire.
@@ -150,7 +165,8 @@ void SilenceDialog::preview()
     const auto matchers = silence_dialog::parseMatchers(m_matchers->text());
     m_create->setEnabled(matchers && !matchers->empty());
     if (!matchers)
-        return m_preview->setText(tr("%1 is not a matcher. Write it as name=\"value\".").arg(m_matchers->text().trimmed()));
+        return m_preview->setText(
+            tr("%1 is not a matcher. Write it as name=\"value\".").arg(m_matchers->text().trimmed()));
     if (matchers->empty())
         return m_preview->setText(tr("A silence needs at least one matcher."));
     QByteArray target = "/api/v2/alerts?active=true";

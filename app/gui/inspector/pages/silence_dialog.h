@@ -19,6 +19,9 @@ class SilenceDialog : public QDialog {
 public:
     SilenceDialog(LabAccess& controller, const QString& node, QWidget* parent = nullptr);
 
+    /// Makes the dialog a short form inside its parent, with the default author and comment.
+    void makeInline();
+
 Q_SIGNALS:
     void created(const QString& id);
 
@@ -34,6 +37,7 @@ private:
     QComboBox* m_span = nullptr;
     QLineEdit* m_author = nullptr;
     QLineEdit* m_comment = nullptr;
+    WrapLabel* m_about = nullptr;
     WrapLabel* m_preview = nullptr;
     WrapLabel* m_error = nullptr;
     QPushButton* m_create = nullptr;

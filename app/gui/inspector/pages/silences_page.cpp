@@ -10,6 +10,19 @@
 
 namespace halab::app {
 
+void expireSilence(
+    LabAccess& lab, const QString& node, const QString& id, QObject* context, const std::function<void()>& done)
+{
+    const auto onResponse = [&lab, done](const LabAccess::Answer& response) {
+        if (response.status != 200)
+            Q_EMIT lab.refused(
+                SilencesPage::tr("The silence could not be expired: %1").arg(QString::fromUtf8(response.body)));
+        if (done)
+            done();
+    };
+    lab.request(node, "DELETE", "/api/v2/silence/" + id.toUtf8(), {}, context, onResponse);
+}
+
 SilencesPage::SilencesPage(LabAccess& controller, QWidget* parent)
     : ApiCardPage(controller, "/api/v2/silences", silenceCards, tr("%1 has no silences."), parent)
     , m_tools(new SilenceTools(controller, this))
@@ -45,13 +58,7 @@ void SilencesPage::onCardAction(const QString& card, const QString& action)
     if (action != u"expire")
         return ApiCardPage::onCardAction(card, action);
     Q_EMIT focusedButtonRemoved(); // The button is about to disappear; keep the focus off the next silence's button.
-    controller().request(
-        node(), "DELETE", "/api/v2/silence/" + card.toUtf8(), {}, this, [this](const LabAccess::Answer& response) {
-            if (response.status != 200)
-                Q_EMIT controller().refused(
-                    tr("The silence could not be expired: %1").arg(QString::fromUtf8(response.body)));
-            Q_EMIT changed();
-        });
+    expireSilence(controller(), node(), card, this, [this] { Q_EMIT changed(); });
 }
 
 } // namespace halab::app

@@ -20,6 +20,7 @@
 #include <QVBoxLayout>
 
 #include <algorithm>
+#include <utility>
 
 namespace halab::app {
 
@@ -204,6 +205,12 @@ void InspectorPanel::setStage(const lab::StepStage& stage)
     showSubject();
 }
 
+void InspectorPanel::setStagePageOnly(bool isOnlyPage)
+{
+    if (std::exchange(m_isStagePageOnly, isOnlyPage) != isOnlyPage)
+        showSubject();
+}
+
 QString InspectorPanel::stagePage() const
 {
     const auto kind = subject();
@@ -225,6 +232,9 @@ void InspectorPanel::showSubject()
         for (const auto& entry : inspectorPages())
             if (pageAppliesTo(entry, subject()) && (entry.contexts & context) != 0 && !(entry.isEditor && showsApp()))
                 tabs << TabStrip::Tab{entry.id, entry.title, entry.description};
+    if (const auto own = std::ranges::find(tabs, stagePage(), &TabStrip::Tab::id);
+        m_isStagePageOnly && own != tabs.end())
+        tabs = {*own};
     {
         const QSignalBlocker blocker(m_tabs);
         m_tabs->setTabs(tabs);

@@ -44,6 +44,8 @@ public:
     /// Sets the page that opens for a node, until the user chooses another. Forgets the user's earlier choices, because
     /// an editor left open would shrink the picture of the next step.
     void setStage(const lab::StepStage& stage);
+    /// Sets whether a node that has the page of the stage offers no other page.
+    void setStagePageOnly(bool isOnlyPage);
     void clear();
     void showNoLab(); ///< Clears the panel and shows that no lab is running.
     /// Hides the charts on all pages, leaving their tables.
@@ -107,6 +109,7 @@ private:
     /// The ID of the inspector page that was last viewed, for each node kind and for the whole cluster.
     QMap<InspectorSubject, QString> m_lastPage;
     lab::StepStage m_stage;
+    bool m_isStagePageOnly = false;
     lab::SnapshotPtr m_snapshot; ///< The latest snapshot.
     /// The lab's state at the earlier point in time that is being shown. nullptr while the live state is shown.
     PastMomentPtr m_past;

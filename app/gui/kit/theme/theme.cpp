@@ -16,30 +16,66 @@ namespace {
 
 Palette lightPalette()
 {
-    return {
-        .window = QColor("#F3F5F8"), .panel = QColor("#FFFFFF"), .canvas = QColor("#F8FAFC"), .hairline = QColor("#DDE3EA"),
-        .text = QColor("#1B2430"), .muted = QColor("#5B6776"), .accent = QColor("#064171"), .accentSoft = QColor("#E6EEF7"),
-        .onAccent = QColor("#FFFFFF"), .accentText = QColor("#064171"), .scrape = QColor("#696F7C"), .alert = QColor("#A8121B"), .gossip = QColor("#064171"),
-        .notification = QColor("#AA35BF"), .ok = QColor("#047D4C"), .pending = QColor("#906C05"),
-        .syntax = {.function = QColor("#0B5CAD"), .aggregation = QColor("#7A2E8E"), .keyword = QColor("#7A2E8E"), .metric = QColor("#1B2430"),
-            .label = QColor("#8A4B08"), .string = QColor("#0A6B41"), .number = QColor("#A0360D"), .sign = QColor("#46525F"),
-            .comment = QColor("#5B6776"), .unknown = QColor("#1B2430")},
-        .lines = {QColor("#0B5CAD"), QColor("#C2410C"), QColor("#047D4C"), QColor("#9A2FB0"), QColor("#8A6A00"), QColor("#0E7490"),
-            QColor("#B0174F"), QColor("#4B5563"), QColor("#5B3FC4"), QColor("#3F7D0A")}};
+    return {.window = QColor("#F3F5F8"),
+        .panel = QColor("#FFFFFF"),
+        .canvas = QColor("#F8FAFC"),
+        .hairline = QColor("#DDE3EA"),
+        .text = QColor("#1B2430"),
+        .muted = QColor("#5B6776"),
+        .accent = QColor("#064171"),
+        .accentSoft = QColor("#E6EEF7"),
+        .onAccent = QColor("#FFFFFF"),
+        .accentText = QColor("#064171"),
+        .scrape = QColor("#696F7C"),
+        .alert = QColor("#A8121B"),
+        .gossip = QColor("#064171"),
+        .notification = QColor("#AA35BF"),
+        .ok = QColor("#047D4C"),
+        .pending = QColor("#906C05"),
+        .syntax = {.function = QColor("#0B5CAD"),
+            .aggregation = QColor("#7A2E8E"),
+            .keyword = QColor("#7A2E8E"),
+            .metric = QColor("#1B2430"),
+            .label = QColor("#8A4B08"),
+            .string = QColor("#0A6B41"),
+            .number = QColor("#A0360D"),
+            .sign = QColor("#46525F"),
+            .comment = QColor("#5B6776"),
+            .unknown = QColor("#1B2430")},
+        .lines = {QColor("#0B5CAD"), QColor("#C2410C"), QColor("#047D4C"), QColor("#9A2FB0"), QColor("#8A6A00"),
+            QColor("#0E7490"), QColor("#B0174F"), QColor("#4B5563"), QColor("#5B3FC4"), QColor("#3F7D0A")}};
 }
 
 Palette darkPalette()
 {
-    return {
-        .window = QColor("#12161B"), .panel = QColor("#1B2026"), .canvas = QColor("#14181D"), .hairline = QColor("#2C343D"),
-        .text = QColor("#E7ECF2"), .muted = QColor("#A3AFBC"), .accent = QColor("#0E86F8"), .accentSoft = QColor("#1A2E44"),
-        .onAccent = QColor("#07121E"), .accentText = QColor("#5AAEFF"), .scrape = QColor("#838B92"), .alert = QColor("#EB683F"), .gossip = QColor("#0E86F8"),
-        .notification = QColor("#E7B5F1"), .ok = QColor("#21D993"), .pending = QColor("#F0AF0D"),
-        .syntax = {.function = QColor("#74B8FF"), .aggregation = QColor("#D9A6F5"), .keyword = QColor("#D9A6F5"), .metric = QColor("#E7ECF2"),
-            .label = QColor("#F0B36A"), .string = QColor("#7FDDA8"), .number = QColor("#F79C7C"), .sign = QColor("#B9C4CF"),
-            .comment = QColor("#A3AFBC"), .unknown = QColor("#E7ECF2")},
-        .lines = {QColor("#4BA3FF"), QColor("#FF9257"), QColor("#2DD39A"), QColor("#E59BF5"), QColor("#F2C230"), QColor("#4FD1E0"),
-            QColor("#FF7FA8"), QColor("#B7C1CC"), QColor("#A99BFF"), QColor("#A3D65C")}};
+    return {.window = QColor("#12161B"),
+        .panel = QColor("#1B2026"),
+        .canvas = QColor("#14181D"),
+        .hairline = QColor("#2C343D"),
+        .text = QColor("#E7ECF2"),
+        .muted = QColor("#A3AFBC"),
+        .accent = QColor("#0E86F8"),
+        .accentSoft = QColor("#1A2E44"),
+        .onAccent = QColor("#07121E"),
+        .accentText = QColor("#5AAEFF"),
+        .scrape = QColor("#838B92"),
+        .alert = QColor("#EB683F"),
+        .gossip = QColor("#0E86F8"),
+        .notification = QColor("#E7B5F1"),
+        .ok = QColor("#21D993"),
+        .pending = QColor("#F0AF0D"),
+        .syntax = {.function = QColor("#74B8FF"),
+            .aggregation = QColor("#D9A6F5"),
+            .keyword = QColor("#D9A6F5"),
+            .metric = QColor("#E7ECF2"),
+            .label = QColor("#F0B36A"),
+            .string = QColor("#7FDDA8"),
+            .number = QColor("#F79C7C"),
+            .sign = QColor("#B9C4CF"),
+            .comment = QColor("#A3AFBC"),
+            .unknown = QColor("#E7ECF2")},
+        .lines = {QColor("#4BA3FF"), QColor("#FF9257"), QColor("#2DD39A"), QColor("#E59BF5"), QColor("#F2C230"),
+            QColor("#4FD1E0"), QColor("#FF7FA8"), QColor("#B7C1CC"), QColor("#A99BFF"), QColor("#A3D65C")}};
 }
 
 /// Black, white, and colours that stand out from either as strongly as the standard's highest level asks.
@@ -105,7 +141,8 @@ QString sansFamily()
 qreal basePoints()
 {
     constexpr qreal ordinary = 9.75, systemOrdinary = 11, largest = 2; // a desktop's letters are 9 to 11 points
-    static const qreal points = ordinary * std::clamp(QFontDatabase::systemFont(QFontDatabase::GeneralFont).pointSizeF() / systemOrdinary, 1.0, largest);
+    static const qreal points = ordinary *
+        std::clamp(QFontDatabase::systemFont(QFontDatabase::GeneralFont).pointSizeF() / systemOrdinary, 1.0, largest);
     return points * Theme::instance().textScale();
 }
 
@@ -242,9 +279,9 @@ void Theme::apply(Mode mode)
     static const bool systemIsDark = QApplication::palette().color(QPalette::Window).lightness() < 128;
     m_dark = mode == Mode::Dark || (mode == Mode::System && systemIsDark);
     m_colors = m_accessibility.strongContrast ? strongPalette(m_dark)
-        : m_dark                      ? darkPalette()
-        : mode == Mode::Projector     ? projectorPalette()
-                                      : lightPalette();
+        : m_dark                              ? darkPalette()
+        : mode == Mode::Projector             ? projectorPalette()
+                                              : lightPalette();
 
     static const bool fusion = QApplication::setStyle(QStringLiteral("Fusion")) != nullptr;
     Q_UNUSED(fusion);
@@ -302,7 +339,7 @@ QFrame#topBar { border-bottom: 1px solid @line; }
 QFrame#statusBar { border-top: 1px solid @line; }
 QFrame#guidePanel, QFrame#exportSummary, QFrame#inspectorPanel, QFrame#eventsPanel, QFrame#bottomPane { background: @panel; }
 QFrame#hairline { background: @line; }
-QFrame#canvasBar, QWidget#canvasPage { background: @canvas; }
+QFrame#canvasBar, QWidget#canvasPage, QFrame#bottomPane[look="blank"], QSplitter[look="blank"]::handle:vertical { background: @canvas; }
 QMenuBar { background: @panel; color: @muted; border: none; padding: 2px 6px; }
 QMenuBar::item { background: transparent; padding: 3px 8px; border-radius: 5px; }
 QToolButton#qt_menubar_ext_button { border: none; padding: 0; min-height: 0; min-width: 0; }
@@ -412,6 +449,8 @@ QListView:focus { border: 2px solid @accent; border-radius: 4px; }
 QRadioButton, QCheckBox { spacing: 8px; padding: 3px; border: 2px solid transparent; border-radius: 6px; outline: 0; }
 QRadioButton:focus, QCheckBox:focus { border: 2px solid @accent; }
 QDialog { background: @window; }
+QFrame#cardForm QDialog { background: transparent; }
+QPushButton#cardButton { padding: 0 4px; min-height: 0; min-width: 0; }
 QDialogButtonBox { dialogbuttonbox-buttons-have-icons: 0; }
 QToolButton, QPushButton { qproperty-iconSize: @icon; }
 QLineEdit[state="wrong"], QLineEdit[state="wrong"]:focus { border-color: @alert; }
@@ -437,7 +476,9 @@ QComboBox QAbstractItemView::item { min-height: 44px; }
     sheet.replace(QLatin1String("@tall"), QStringLiteral("%1px").arg(qRound(tall * letter())));
     sheet.replace(QLatin1String("@low"), QStringLiteral("%1px").arg(qRound(low * letter())));
     sheet.replace(QLatin1String("@row"), QStringLiteral("%1px").arg(2 * letter()));
-    const auto put = [&sheet](const char* name, const char* color) { sheet.replace(QLatin1String(name), QLatin1String(color)); };
+    const auto put = [&sheet](const char* name, const char* color) {
+        sheet.replace(QLatin1String(name), QLatin1String(color));
+    };
     // Colours by their roles, see Repolisher. These two are thin enough for light and dark grounds.
     put("@warn", "rgba(226, 163, 8, 0.2)");
     put("@bad", "rgba(226, 92, 52, 0.2)");

@@ -62,6 +62,11 @@ CommandCard::CommandCard(const Options& options, QWidget* parent)
     column->addWidget(m_commandLabel);
     column->addWidget(m_lookLabel);
     connect(m_expandButton, &QToolButton::toggled, this, &CommandCard::updateLayout);
+    connect(m_expandButton, &QToolButton::clicked, this, [this](bool isOpen) {
+        m_wasToggledByUser = true;
+        if (isOpen)
+            Q_EMIT openedByUser();
+    });
     connect(&Theme::instance(), &Theme::changed, this, &CommandCard::updateLayout);
     updateLayout();
     hide();
@@ -86,6 +91,12 @@ void CommandCard::setCompact(bool isCompact)
     m_isCompact = isCompact;
     updateLayout();
     updateCommandLabel();
+}
+
+void CommandCard::setOpenByDefault(bool isOpen)
+{
+    if (!m_wasToggledByUser)
+        m_expandButton->setChecked(isOpen);
 }
 
 void CommandCard::updateLayout()

@@ -26,6 +26,11 @@ public:
     void show(const std::string& command, const std::string& look = {});
     /// Elides the command to one line, to save space in a short window.
     void setCompact(bool isCompact);
+    /// Opens or closes the card, unless the user has ever done so.
+    void setOpenByDefault(bool isOpen);
+
+Q_SIGNALS:
+    void openedByUser();
 
 protected:
     void resizeEvent(QResizeEvent* event) override;
@@ -34,7 +39,7 @@ private:
     void updateLayout();
     void updateCommandLabel();
 
-    bool m_isCompact = false;
+    bool m_isCompact = false, m_wasToggledByUser = false;
     QString m_command; ///< The full command for copying to the clipboard, without elision or line break hints.
     std::string m_look;
     QToolButton* m_expandButton = nullptr;

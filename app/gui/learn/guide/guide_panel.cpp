@@ -6,6 +6,7 @@
 #include "gui/kit/widgets/text/display_text.h"
 #include "gui/kit/widgets/text/glossary_links.h"
 #include "gui/kit/widgets/text/markup.h"
+#include "gui/kit/widgets/text/term_label.h"
 #include "gui/kit/widgets/widget_factories.h"
 #include "gui/kit/widgets/wrap_label.h"
 #include "gui/learn/guide/command_card.h"
@@ -77,6 +78,9 @@ GuidePanel::GuidePanel(QWidget* parent)
                                            .introduction = tr("A related command for your own cluster:")},
         this);
     m_column->addWidget(m_tryCard); // it scrolls with the step, so that it covers no choice
+    connect(m_tryCard, &CommandCard::openedByUser, this, [this] { keepInView(m_tryCard); });
+    connect(m_scroll->verticalScrollBar(), &QScrollBar::rangeChanged, this, &GuidePanel::closeCutTryCard,
+        Qt::QueuedConnection);
     outer->addLayout(new CollapsingMarginLayout(m_productionCard, {12, 6, 12, 6}));
     m_pausedNote = new WrapLabel(this);
     m_pausedNote->setObjectName(QStringLiteral("timeWaits"));
@@ -148,9 +152,28 @@ void GuidePanel::rebuild(const lab::GuideView& guide)
                 [this, index = int(m_cards.size())](int value) { Q_EMIT sliderMoved(index, value); });
         m_column->insertWidget(m_column->indexOf(m_notices) + number - 1, card);
         m_cards << card;
+        for (const auto* label : card->findChildren<TermLabel*>())
+            connect(label, &TermLabel::nameActivated, this, &GuidePanel::nodeRequested);
     }
+    m_tryCardStep = -1;
+    updateNodeLinks();
     m_finishCard->setExplainedTerms(explained);
     m_helpButtons->setIncident(guide.incident.has_value());
+}
+
+bool GuidePanel::hasCalmView() const { return !m_cards.isEmpty() && m_cards.first()->step().stage.calm; }
+
+void GuidePanel::setLinkedNodes(const QStringList& nodes)
+{
+    if (std::exchange(m_linkedNodes, nodes) != nodes)
+        updateNodeLinks();
+}
+
+void GuidePanel::updateNodeLinks()
+{
+    for (const auto* card : std::as_const(m_cards))
+        for (auto* label : card->findChildren<TermLabel*>())
+            label->setLinkedNames(m_linkedNodes, hasCalmView());
 }
 
 void GuidePanel::resizeEvent(QResizeEvent* event)

@@ -55,6 +55,10 @@ public:
     void setPausedNoteVisible(bool visible);
     /// Shows the zero-based `step` if it is finished or current.
     void reviewStep(int step);
+    /// Shows or hides the cards "Try it" and "In production".
+    void setCommandsVisible(bool visible);
+    /// Makes the names of `nodes` in the steps' texts and hints emit nodeRequested().
+    void setLinkedNodes(const QStringList& nodes);
 
 Q_SIGNALS:
     void hintRequested(int index);
@@ -78,6 +82,7 @@ Q_SIGNALS:
     void finishedStepShown(int step);
     /// Asks to focus the topology view, because the student carries out the new step there.
     void topologyFocusRequested();
+    void nodeRequested(const QString& node);
     void answered(const QString& questionId, const QString& value);
     void chartRequested(const QString& node, const QString& expression);
     /// Requests that a location in a node's files or flags be shown.
@@ -101,6 +106,10 @@ private:
     QWidget* makeNextStepButton();
     void updateFooter();
     void updateStepVisibility();
+    void updateCommandCards();
+    void closeCutTryCard();
+    void updateNodeLinks();
+    bool hasCalmView() const;
     void updateNextStepButton();
     void focusAfterAdvance();
     void advanceShownStep();
@@ -110,7 +119,9 @@ private:
     /// changes.
     QString m_structureKey;
     GuideNavigation m_navigation;
-    bool m_hasOpenIncident = false;
+    bool m_hasOpenIncident = false, m_showsCommands = true;
+    QStringList m_linkedNodes;
+    int m_tryCardStep = -1; ///< The step whose command m_tryCard shows.
     QList<StepCard*> m_cards;
     StepBar* m_stepBar = nullptr;
     QScrollArea* m_scroll = nullptr;

@@ -1,6 +1,7 @@
 // The part of GuidePanel that shows the step which GuideNavigation has chosen, and the button that leaves it.
 
 #include "gui/kit/platform/frame.h"
+#include "gui/kit/widgets/layout_flush.h"
 #include "gui/kit/widgets/wrap_label.h"
 #include "gui/learn/guide/command_card.h"
 #include "gui/learn/guide/finish_card.h"
@@ -14,7 +15,10 @@
 #include <QGuiApplication>
 #include <QPushButton>
 #include <QRadioButton>
+#include <QScrollArea>
 #include <QVBoxLayout>
+
+#include <utility>
 
 namespace halab::app {
 
@@ -39,13 +43,39 @@ void GuidePanel::updateStepVisibility()
         m_cards[i]->setVisible(i == shown);
     }
     m_finishCard->setVisible(isFinished && shown < 0);
-    const auto* step = shown >= 0 && shown < m_cards.size() && !isEmbedded() ? &m_cards[shown]->step() : nullptr;
-    m_tryCard->show(step ? step->tryCommand : "", step ? step->tryLook : "");
-    m_productionCard->show(step && shown == currentStep() ? step->productionCommand : "");
+    updateCommandCards();
     m_stepBar->setShown(shown, m_navigation.firstUnseenStep());
     Q_EMIT finishedStepShown(shown == currentStep() ? -1 : shown);
     Q_EMIT stepShown(shown < 0 && isFinished ? int(m_cards.size()) : shown);
     updateNextStepButton();
+}
+
+void GuidePanel::setCommandsVisible(bool visible)
+{
+    if (std::exchange(m_showsCommands, visible) != visible)
+        updateCommandCards();
+}
+
+void GuidePanel::updateCommandCards()
+{
+    const int shown = m_showsCommands && !isEmbedded() ? m_navigation.shownStep() : -1;
+    const auto* step = shown >= 0 && shown < m_cards.size() ? &m_cards[shown]->step() : nullptr;
+    m_tryCard->show(step ? step->tryCommand : "", step ? step->tryLook : "");
+    m_productionCard->show(step && shown == currentStep() ? step->productionCommand : "");
+    if (std::exchange(m_tryCardStep, shown) == shown)
+        return;
+    m_tryCard->setOpenByDefault(true);
+    QMetaObject::invokeMethod(this, &GuidePanel::closeCutTryCard, Qt::QueuedConnection);
+}
+
+/// Closes "Try it" in a lab with a calm view if the panel's edge would cut it.
+void GuidePanel::closeCutTryCard()
+{
+    if (!hasCalmView() || !m_tryCard->isVisible())
+        return;
+    flushLayoutRequests();
+    if (m_tryCard->geometry().bottom() >= m_scroll->viewport()->height())
+        m_tryCard->setOpenByDefault(false);
 }
 
 /// Updates the text and visibility of the "Next step" button. Also disables the help buttons while a finished step is

@@ -2,7 +2,7 @@
 
 #include "gui/kit/theme/theme.h"
 #include "gui/kit/widgets/text/display_text.h"
-#include "gui/kit/widgets/text/markup.h"
+#include "gui/kit/widgets/text/term_label.h"
 #include "gui/kit/widgets/widget_factories.h"
 #include "gui/kit/widgets/wrap_label.h"
 
@@ -26,8 +26,7 @@ StepHelp::StepHelp(QWidget* parent)
     m_hintBox->setProperty("card", "warning");
     auto* hintLayout = new QVBoxLayout(m_hintBox);
     hintLayout->setContentsMargins(12, 9, 12, 9);
-    m_hints = new WrapLabel(m_hintBox);
-    m_hints->setTextInteractionFlags(Qt::TextSelectableByMouse); // a hint may have lines to copy
+    m_hints = new TermLabel(m_hintBox);
     hintLayout->addWidget(m_hints);
     m_solveStatus = new WrapLabel(this);
     m_solveStatus->setTextFormat(Qt::PlainText);
@@ -113,8 +112,7 @@ void StepHelp::showHints(const lab::StepView& step)
         text += (text.empty() ? "" : "\n\n") + hint.text;
         ++revealedCount;
     }
-    if (std::exchange(m_hintText, text) != text)
-        showLabText(m_hints, text);
+    m_hints->showText(text, {});
     m_hintBox->setVisible(!text.empty());
     if (const int previousCount = std::exchange(m_revealedHintCount, revealedCount);
         previousCount >= 0 && revealedCount > previousCount)

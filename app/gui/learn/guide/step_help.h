@@ -9,6 +9,7 @@ class QPushButton;
 
 namespace halab::app {
 
+class TermLabel;
 class WrapLabel;
 
 /// The help area of the current step: the revealed hints and the confirmation for "Solve it".
@@ -40,9 +41,8 @@ private:
 
     lab::StepView m_step;
     int m_revealedHintCount = -1; ///< Number of hints revealed so far, or -1 before the first update.
-    std::string m_hintText; ///< all revealed hints, joined
     QFrame* m_hintBox = nullptr;
-    WrapLabel* m_hints = nullptr;
+    TermLabel* m_hints = nullptr;
     WrapLabel* m_solveStatus = nullptr;
     QFrame* m_confirmation = nullptr;
     WrapLabel* m_confirmationText = nullptr;

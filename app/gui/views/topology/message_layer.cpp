@@ -40,6 +40,8 @@ void MessageLayer::placeMessages()
     for (const auto& glyph : m_glyphs) {
         const auto line =
             m_topology.lineOf({.from = glyph.from.toStdString(), .to = glyph.to.toStdString(), .layer = glyph.layer});
+        if (!m_topology.plan().cardOf(line.from) || !m_topology.plan().cardOf(line.to))
+            continue;
         // In a large cluster, routine messages would be constant and hide the few that matter.
         const bool isRoutine = glyph.layer == lab::LinkLayer::Scrape || !glyph.isNews;
         if (isRoutine && !m_topology.plan().bundles.empty() && m_topology.hoveredCard() != line.from &&

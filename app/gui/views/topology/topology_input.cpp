@@ -305,7 +305,7 @@ QString TopologyView::nodeToolTip(const lab::NodeView& view) const
         lines << tr("It has no volume, so it loses its data when it is stopped or restarted.");
     if (view.mayShareMachine)
         lines << tr("Nothing says where it runs. It may share a machine with another such node.");
-    if (!m_isReadOnly)
+    if (!m_isReadOnly && lab::isRevealed(m_calm.stage(), lab::WindowPart::Faults))
         lines << tr("Click to stop, kill, pause or start this node");
     lines.removeAll(QString());
     return lines.join(u'\n');

@@ -51,7 +51,18 @@ void TopologyLegend::setVisibleIfFits(bool visible)
         parentWidget()->width() >= sizeHint().width());
 }
 
-void TopologyLegend::setReplayOffered(bool isOffered) { m_replayButton->setVisible(isOffered); }
+void TopologyLegend::setBlank(bool isBlank)
+{
+    m_isBlank = isBlank;
+    setReplayOffered(m_isReplayOffered);
+    refresh();
+}
+
+void TopologyLegend::setReplayOffered(bool isOffered)
+{
+    m_isReplayOffered = isOffered;
+    m_replayButton->setVisible(isOffered && !m_isBlank);
+}
 
 bool TopologyLegend::eventFilter(QObject* watched, QEvent* event)
 {
@@ -81,7 +92,7 @@ std::vector<TopologyLegend::Entry> TopologyLegend::entries() const
     std::vector<Entry> out;
     const auto& snapshot = m_topologyView.snapshot();
     const auto add = [&](LinkLayer layer, Glyph glyph, const QString& label) {
-        if (snapshot && std::ranges::count(snapshot->links, layer, &lab::LinkView::layer) > 0)
+        if (snapshot && !m_isBlank && std::ranges::count(snapshot->links, layer, &lab::LinkView::layer) > 0)
             out.push_back({.glyph = glyph, .label = label});
     };
     add(LinkLayer::Scrape, Glyph::Scrape, tr("scrape"));
@@ -102,6 +113,8 @@ void TopologyLegend::paintEvent(QPaintEvent* /*event*/)
     const auto& colors = Theme::instance().colors();
     QPainter painter(this);
     painter.fillRect(rect(), colors.canvas);
+    if (m_isBlank)
+        return;
     painter.setRenderHint(QPainter::Antialiasing);
     painter.setFont(Theme::font(0.92));
     const QFontMetricsF metrics(painter.font());

@@ -23,6 +23,8 @@ public:
 
     /// Shows or hides the legend. It stays hidden regardless while the parent is too small.
     void setVisibleIfFits(bool visible);
+    /// Leaves the row empty. It keeps its size, so that the picture does not move when the legend appears.
+    void setBlank(bool isBlank);
     /// Shows or hides the replay button. The row keeps its size.
     void setReplayOffered(bool isOffered);
 
@@ -46,7 +48,7 @@ private:
 
     const TopologyView& m_topologyView;
     QToolButton* m_replayButton;
-    bool m_isVisibleIfFits = false;
+    bool m_isVisibleIfFits = false, m_isBlank = false, m_isReplayOffered = false;
 };
 
 } // namespace halab::app

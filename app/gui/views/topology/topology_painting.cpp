@@ -108,7 +108,7 @@ void TopologyView::paintStaticPart(QPainter& painter, const QRect& part) const
     if (covering != plan().nodes.end()) {
         nodePainter.paintNode(painter, *covering);
     } else {
-        if (!m_isProjector)
+        if (!m_isProjector && !m_calm.stage())
             paintGrid(painter, area);
         paintStatic(painter, area);
     }

@@ -75,8 +75,8 @@ TopologyView::TopologyView(QWidget* parent)
 
 void TopologyView::showSnapshot(const lab::SnapshotPtr& snapshot, TopologyState state)
 {
-    const bool isFirst = std::exchange(m_snapshot, snapshot) == nullptr;
-    const auto before = std::exchange(m_scene.plan, lab::picture::planDiagram(*snapshot));
+    const bool isFirst = std::exchange(m_snapshot, m_calm.reduce(snapshot, state)) == nullptr;
+    const auto before = std::exchange(m_scene.plan, m_calm.planOf(*m_snapshot));
     const auto stateBefore = std::exchange(m_state, std::move(state));
     // The size of a projector's card depends on its text.
     if (isFirst || m_isProjector || !plan().hasSameLayoutAs(before) || !m_state.hasSameParts(stateBefore))
@@ -273,6 +273,14 @@ void TopologyView::setHasFooters(bool on)
         layOut();
 }
 
+void TopologyView::setCalmStage(const std::optional<lab::CalmStage>& stage)
+{
+    if (!m_calm.setStage(stage) || !m_snapshot)
+        return;
+    showSnapshot(m_calm.source(), m_state);
+    invalidate();
+}
+
 void TopologyView::setDropHighlight(bool on)
 {
     if (std::exchange(m_showsDropHighlight, on) != on)
@@ -351,15 +359,17 @@ void TopologyView::layOutIn(const QRectF& layoutArea)
 {
     const auto ordinaryUse = m_hasFooters ? CardUse::Control : CardUse::Display;
     const auto screenUse = m_isPreview ? CardUse::Preview : ordinaryUse;
+    const auto& wholePlan = m_calm.wholePlan(plan());
     const auto style = chooseTopologyStyle(
-        plan(), m_state, layoutArea.size() / m_scale, m_isProjector ? CardUse::Projector : screenUse);
+        wholePlan, m_state, layoutArea.size() / m_scale, m_isProjector ? CardUse::Projector : screenUse);
     m_cardStyle = style.cards;
     m_showsState = style.showsState;
     m_showsBands = style.showsBands;
     m_scene.em = style.measures.em;
     const auto layOutAt = [&](qreal drawnScale) {
         m_scene.layout = lab::picture::layOut(
-            plan(), style.measures, {layoutArea.width() / drawnScale, layoutArea.height() / m_scale});
+            wholePlan, style.measures, {layoutArea.width() / drawnScale, layoutArea.height() / m_scale});
+        m_calm.removeHiddenCards(m_scene.layout);
         m_viewport->setContent({m_scene.layout.size.width, m_scene.layout.size.height}, layoutArea, m_scale);
     };
     layOutAt(m_scale);

@@ -15,6 +15,7 @@
 #include "exercise/snapshot.h"
 #include "gui/session/message_animator.h"
 #include "gui/session/node_mark.h"
+#include "gui/views/topology/calm_picture.h"
 #include "gui/views/topology/link_label_placer.h"
 #include "gui/views/topology/link_labels.h"
 #include "gui/views/topology/message_layer.h"
@@ -72,6 +73,8 @@ public:
     void setAlwaysFitted(bool on);
     /// Gives each card a footer with the node's address, if there is room. The owner may cover it with actions.
     void setHasFooters(bool on);
+    /// Leaves out what the calm view has not revealed yet, also from snapshot() and plan(). std::nullopt ends that.
+    void setCalmStage(const std::optional<lab::CalmStage>& stage);
     /// Shows or hides the outline that indicates that a new node can be dropped here.
     void setDropHighlight(bool on);
     void setLayerVisible(lab::LinkLayer layer, bool visible);
@@ -208,6 +211,7 @@ private:
     void paintFrameMenuArrows(QPainter& painter, const QRectF& area) const;
     void updateAccessibility();
 
+    CalmPicture m_calm;
     lab::SnapshotPtr m_snapshot;
     lab::picture::DiagramScene m_scene;
     TopologyViewport* m_viewport = nullptr;

@@ -104,7 +104,7 @@ QList<TabStrip::Tab> BottomPane::visibleTabs() const
 {
     QList<TabStrip::Tab> tabs;
     for (const auto& page : m_pages)
-        if (!page.isLent &&
+        if (!page.isLent && !(page.isOverview && m_isOnDemand) &&
             (page.visibility == Visibility::Always || (page.visibility == Visibility::WithDetails && m_hasDetails)))
             tabs.append({page.id, page.title});
     return tabs;
@@ -168,6 +168,30 @@ void BottomPane::showPage(const QString& id)
 {
     m_tabs->setCurrent(id);
     setCollapsed(false);
+    setRequested(true);
+}
+
+void BottomPane::setOnDemand(bool isOnDemand)
+{
+    if (std::exchange(m_isOnDemand, isOnDemand) == isOnDemand)
+        return;
+    updateTabs();
+    Q_EMIT heightRequestChanged();
+}
+
+void BottomPane::dismiss() { setRequested(false); }
+
+void BottomPane::setRequested(bool isRequested)
+{
+    if (std::exchange(m_isRequested, isRequested) == isRequested || !m_isOnDemand)
+        return;
+    updateLayout();
+    Q_EMIT heightRequestChanged();
+}
+
+bool BottomPane::isBlank() const
+{
+    return m_isOnDemand && m_displayMode == DisplayMode::Full && (!m_isRequested || !findPage(currentPage()));
 }
 
 QString BottomPane::currentPage() const { return m_tabs->current(); }
@@ -175,7 +199,7 @@ QString BottomPane::currentPage() const { return m_tabs->current(); }
 int BottomPane::requestedHeight() const
 {
     const auto* page = findPage(currentPage());
-    if (!page || page->heightEm <= 0)
+    if (!page || page->heightEm <= 0 || isBlank())
         return 0;
     int height = qRound(page->heightEm * Theme::letter());
     for (const auto* bar : {m_header, m_statusBar, m_timeLine})
@@ -209,9 +233,11 @@ void BottomPane::setDisplayMode(DisplayMode mode)
 
 void BottomPane::updateLayout()
 {
-    const bool hasPage =
+    const bool hasRoom =
         m_displayMode == DisplayMode::SinglePage || (m_displayMode == DisplayMode::Full && !m_isCollapsed);
-    m_header->setVisible(m_displayMode != DisplayMode::TimeLineOnly);
+    const bool hasPage = hasRoom && !isBlank();
+    setLook(this, "look", isBlank() ? QStringLiteral("blank") : QString());
+    m_header->setVisible(m_displayMode != DisplayMode::TimeLineOnly && !isBlank());
     for (auto* control : std::initializer_list<QWidget*>{m_tabs, m_maximizeButton, m_collapseButton})
         control->setVisible(m_displayMode == DisplayMode::Full);
     m_stack->setVisible(hasPage);
@@ -235,7 +261,7 @@ void BottomPane::updateLayout()
         m_statusBar->setVisible(
             hasPage && m_displayMode == DisplayMode::Full && current && current->visibility == Visibility::WithDetails);
     // Without a page, fix the height to that of the timeline and the tabs, regardless of the splitter.
-    setSizePolicy(QSizePolicy::Preferred, hasPage ? QSizePolicy::Preferred : QSizePolicy::Fixed);
+    setSizePolicy(QSizePolicy::Preferred, hasRoom ? QSizePolicy::Preferred : QSizePolicy::Fixed);
 }
 
 void BottomPane::resizeEvent(QResizeEvent* event)

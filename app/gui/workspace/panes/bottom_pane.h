@@ -30,6 +30,7 @@ public:
         /// True if the page can show only the present state of the lab. The timeline is then hidden, and the page gets
         /// its space.
         bool isLiveOnly = false;
+        bool isOverview = false; ///< True if the page is about the step as a whole. See setOnDemand().
         bool isLent = false; ///< True while its widgets are shown elsewhere. See setPageLent().
     };
 
@@ -51,6 +52,11 @@ public:
     void setPageLent(const QString& id, bool isLent);
     void setHasDetails(bool hasDetails);
     bool hasDetails() const { return m_hasDetails; }
+    /// Leaves out the overview pages. The pane is then blank, except from showPage() until dismiss(). It keeps its
+    /// height, so that the picture does not move when a page appears.
+    void setOnDemand(bool isOnDemand);
+    void dismiss();
+    bool isBlank() const;
     /// Returns the page with this ID, or nullptr.
     const Page* findPage(const QString& id) const;
     QList<TabStrip::Tab> visibleTabs() const;
@@ -81,13 +87,14 @@ public:
 Q_SIGNALS:
     void collapsedChanged(bool collapsed);
     void tabsChanged();
-    void heightRequestChanged(); ///< Emitted when requestedHeight() or isMaximized() may have changed.
+    void heightRequestChanged(); ///< Emitted when the height, isMaximized() or isBlank() may change.
 
 protected:
     void mouseDoubleClickEvent(QMouseEvent* event) override;
     void resizeEvent(QResizeEvent* event) override;
 
 private:
+    void setRequested(bool isRequested);
     Page& pageWithId(const QString& id);
     void updateTabs();
     void updateLayout();
@@ -104,7 +111,8 @@ private:
     QToolButton* m_collapseButton = nullptr;
     QStackedWidget* m_stack = nullptr;
     DisplayMode m_displayMode = DisplayMode::Full;
-    bool m_isCollapsed = false, m_hasDetails = true;
+    bool m_isCollapsed = false, m_hasDetails = true, m_isOnDemand = false;
+    bool m_isRequested = false; ///< True from showPage() until dismiss().
     /// The last click expanded the panel, so completing a double click must not collapse it again.
     bool m_wasExpandedByClick = false;
 };

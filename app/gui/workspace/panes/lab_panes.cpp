@@ -195,6 +195,7 @@ bool LabPanes::showPage(const QString& id)
         return showPage(QStringLiteral("picture")); // the guide is below the topology view
     if (id == u"picture") {
         m_bottomPane->setMaximized(false);
+        m_bottomPane->dismiss();
     } else if (id != u"guide") {
         const auto* page = m_bottomPane->findPage(id);
         if (!page || page->visibility == BottomPane::Visibility::Hidden)
@@ -215,7 +216,7 @@ QList<QWidget*> LabPanes::focusStops() const
         stops.swapItemsAt(0, 1); // the guide is one of the tabs
     else if (m_isGuideOnRight)
         stops.move(0, stops.indexOf(m_topology));
-    if (m_bottomPane->displayMode() != BottomPane::DisplayMode::TimeLineOnly)
+    if (m_bottomPane->displayMode() != BottomPane::DisplayMode::TimeLineOnly && !m_bottomPane->isBlank())
         stops << m_bottomPane;
     stops.removeIf([this](const QWidget* pane) { return !pane || !pane->isVisibleTo(this); });
     return stops;
@@ -284,6 +285,8 @@ void LabPanes::updateVisibility()
     m_topology->setVisible(isTabbed() ? page == u"picture" : !m_bottomPane->isMaximized());
     m_tabRow->setVisible(isTabbed() && (isSinglePane || !m_cover) && (!isEmbedded() || page != u"picture"));
     m_rows->setVisible(!m_cover);
+    setLook(m_rows, "look", m_bottomPane->isBlank() ? QStringLiteral("blank") : QString());
+    m_rows->handle(1)->setEnabled(!m_bottomPane->isBlank());
     m_guide->setVisible(isSinglePane ? page == u"guide" : m_hasGuide && (!isStacked() || page == u"picture"));
     m_mainArea->setVisible(!isSinglePane || page != u"guide");
 }

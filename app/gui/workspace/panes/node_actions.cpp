@@ -4,14 +4,13 @@
 #include "gui/inspector/panel/node_action_bar.h"
 #include "gui/kit/theme/theme.h"
 #include "gui/views/topology/topology_view.h"
+#include "gui/workspace/panes/card_placement.h"
 
 #include <QApplication>
 #include <QKeyEvent>
 
 #include <algorithm>
-#include <array>
 #include <utility>
-#include <vector>
 
 namespace halab::app {
 
@@ -120,39 +119,19 @@ void NodeActions::refresh()
 /// the diagram's centre, because the links run through the centre.
 void NodeActions::placeBesideCard()
 {
-    constexpr int padding = 6, distance = 4;
+    constexpr int padding = 6, distance = cardPlacementDistance;
     const QRect bounds =
         QRect(m_topology.mapTo(parentWidget(), QPoint()), m_topology.size()).adjusted(distance, 0, -distance, 0);
     m_actionBar->setGeometry(padding, padding, std::min(m_actionBar->sizeHint().width(), bounds.width() - 2 * padding),
         m_actionBar->sizeHint().height());
     const QSize size = m_actionBar->size().grownBy({padding, padding, padding, padding});
-    const auto cardOf = [this](const QString& node) {
-        return m_topology.cardRect(node).toRect().translated(m_topology.mapTo(parentWidget(), QPoint()));
-    };
-    QRegion occupied;
-    for (const auto& node : m_topology.plan().nodes)
-        occupied += cardOf(QString::fromStdString(node.name));
-
-    const QRect card = cardOf(m_node);
-    const QPoint centered = card.center() - QPoint(size.width() / 2, size.height() / 2);
-    std::array sides{QPoint(centered.x(), card.top() - distance - size.height()),
-        QPoint(centered.x(), card.bottom() + distance), QPoint(card.right() + distance, centered.y()),
-        QPoint(card.left() - distance - size.width(), centered.y())};
-    if (card.center().y() > bounds.center().y())
-        std::swap(sides[0], sides[1]);
-    std::vector<QPoint> positions;
     // In a low view, the actions may have to reach into the strips above and below it.
-    for (const QRect& area : {bounds, parentWidget()->rect().adjusted(distance, 0, -distance, 0)})
-        for (const QPoint& side : sides)
-            positions.emplace_back(std::max(area.left(), std::min(side.x(), area.right() - size.width())),
-                std::max(area.top(), std::min(side.y(), area.bottom() - size.height())));
-    const auto coveredArea = [&](const QPoint& position) {
-        int area = 0;
-        for (const QRect& part : occupied.intersected(QRect(position, size).adjusted(0, padding, 0, -padding)))
-            area += part.width() * part.height();
-        return area;
-    };
-    setGeometry({std::ranges::min(positions, {}, coveredArea), size});
+    setGeometry(findPlaceBesideCard(m_pane, m_topology,
+        {.node = m_node,
+            .size = size,
+            .areas = {bounds, m_pane.rect().adjusted(distance, 0, -distance, 0)},
+            .prefersBelow = cardRectIn(m_pane, m_topology, m_node).center().y() > bounds.center().y(),
+            .padding = padding}));
 }
 
 void NodeActions::keyPressEvent(QKeyEvent* event)

@@ -40,7 +40,8 @@ RunPanes::RunPanes(LabAccess& lab, QWidget* leftPane, QWidget* page)
     m_bottomPane->addPage({.id = QStringLiteral("evidence"),
         .title = {},
         .page = m_rewind->evidence(),
-        .visibility = BottomPane::Visibility::Hidden});
+        .visibility = BottomPane::Visibility::Hidden,
+        .isOverview = true});
     m_bottomPane->addPage(
         {.id = QStringLiteral("node"), .title = tr("Cluster"), .page = m_inspector, .tools = m_inspector->tabs()});
     m_bottomPane->addPage({.id = QStringLiteral("sequence"),
@@ -200,6 +201,34 @@ void RunPanes::setHasOpenIncident(bool isOpen)
     selectNode(m_inspector->node());
 }
 
+void RunPanes::setCalmStage(const std::optional<lab::CalmStage>& stage)
+{
+    using enum lab::WindowPart;
+    if (std::exchange(m_calmStage, stage) == stage)
+        return;
+    const bool wasBlank = m_bottomPane->isBlank();
+    m_topology->setCalmStage(stage);
+    m_legend->setBlank(!lab::isRevealed(stage, Legend));
+    m_inspector->setStagePageOnly(!lab::isRevealed(stage, Tabs));
+    m_bottomPane->setOnDemand(!lab::isRevealed(stage, Story));
+    if (wasBlank)
+        showOverview();
+    if (!offersActions())
+        m_actions->hide();
+}
+
+bool RunPanes::offersActions() const { return !m_isReadOnly && lab::isRevealed(m_calmStage, lab::WindowPart::Faults); }
+
+void RunPanes::pointAtNode(const QString& node, bool opensActions)
+{
+    m_panes->showPage(QStringLiteral("picture"));
+    focusCanvas();
+    selectNode(node);
+    m_actions->hide();
+    if (opensActions && offersActions())
+        onNodePressed(node);
+}
+
 void RunPanes::markRunFinished()
 {
     m_isReadOnly = true;
@@ -253,7 +282,7 @@ void RunPanes::onNodePressed(const QString& node)
     const bool isSecondClick = !m_actions->isHidden() && m_actions->node() == node;
     m_pageBeforeClick = m_bottomPane->currentPage();
     m_actions->actionBar()->setInspectVisible(m_panes->isTabbed());
-    if (m_isReadOnly || (isSecondClick && m_panes->isTabbed()))
+    if (!offersActions() || (isSecondClick && m_panes->isTabbed()))
         m_actions->hide();
     else
         m_actions->open();

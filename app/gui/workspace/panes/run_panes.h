@@ -1,9 +1,12 @@
 #pragma once
 
+#include "exercise/step_display.h"
+
 #include <QObject>
 #include <QPoint>
 #include <QString>
 
+#include <optional>
 #include <string>
 
 class QStackedWidget;
@@ -40,6 +43,10 @@ public:
     void setReadOnly();
     /// Hides the pages that are drawn from the trace, and keeps the node's pages in their place.
     void setHasOpenIncident(bool isOpen);
+    /// Leaves out what the calm view has not revealed yet. std::nullopt shows everything.
+    void setCalmStage(const std::optional<lab::CalmStage>& stage);
+    /// Brings the picture to the front and selects `node`. With `opensActions`, also offers the node's actions.
+    void pointAtNode(const QString& node, bool opensActions);
     /// Marks the run as finished. The nodes become read-only, and even the end of the timeline is shown as history
     /// instead of live state.
     void markRunFinished();
@@ -91,6 +98,7 @@ private:
     void addWhyPage();
     void showEvidenceTab(const QString& title);
     void onNodePressed(const QString& node);
+    bool offersActions() const;
 
     InspectorPanel* m_inspector;
     EventsPanel* m_events;
@@ -107,6 +115,7 @@ private:
     /// The bottom pane's page that was open before the user clicked a node. The pane returns to this page after an
     /// action on the node, to show the action's effect.
     QString m_pageBeforeClick;
+    std::optional<lab::CalmStage> m_calmStage;
     bool m_showsTable = false, m_isReadOnly = false, m_hasOpenIncident = false;
 };
 

@@ -2,6 +2,7 @@
 
 #include "gui/inspector/configuration/configuration_page.h"
 #include "gui/inspector/panel/inspector_panel.h"
+#include "gui/kit/platform/frame.h"
 #include "gui/kit/widgets/tab_strip.h"
 #include "gui/learn/guide/guide_panel.h"
 #include "gui/workspace/panes/bottom_pane.h"
@@ -20,7 +21,10 @@ StepDirector::StepDirector(RunPanes& run)
     : QObject(&run)
     , m_run(run)
 {
-    connect(run.panes()->findChild<GuidePanel*>(), &GuidePanel::playRequested, this, &StepDirector::closeLoadedEditor);
+    connect(run.panes()->findChild<GuidePanel*>(), &GuidePanel::playRequested, this, [this] {
+        m_hasStudentActed = true;
+        closeLoadedEditor();
+    });
 }
 
 bool StepDirector::isDirecting() const { return m_step >= 0 && !m_run.bottomPane()->hasDetails(); }
@@ -46,7 +50,7 @@ void StepDirector::showStep(const lab::GuideView& guide, int step)
         return;
     const auto& stage = guide.steps[std::size_t(step)].stage;
     m_needsEditor = stage.page == "config" && step == guide.currentStep;
-    m_hasLoadedEdit = false;
+    m_hasLoadedEdit = m_hasStudentActed = false;
     m_run.panes()->setPaneHeight(stage.paneHeight);
     const auto* editor = m_run.inspector()->configurationPage();
     const bool isEditing = editor->isVisible() && !editor->unsentCommands().empty();
@@ -66,6 +70,23 @@ void StepDirector::addEvents(const lab::EventBatch& events)
         std::ranges::none_of(*events, [](const Event& event) { return event.kind == kind::stepPassed; });
     if (!m_needsEditor)
         closeLoadedEditor();
+}
+
+void StepDirector::noteActions(const lab::EventBatch& events)
+{
+    const auto isStudentAction = [](const Event& event) {
+        return event.fieldText("by") == "student" || event.fieldText("by") == "api";
+    };
+    m_hasStudentActed = m_hasStudentActed || std::ranges::any_of(*events, isStudentAction);
+}
+
+void StepDirector::showPause()
+{
+    auto* panes = m_run.panes();
+    if (!isDirecting() || !m_hasStudentActed || !panes->isTabbed() || panes->showsTopology() || isEmbedded())
+        return;
+    panes->showPage(QStringLiteral("picture"));
+    m_run.focusCanvas();
 }
 
 void StepDirector::closeLoadedEditor()

@@ -20,6 +20,11 @@ public:
     /// Sets the stage for the zero-based `step` of `guide`. Does nothing if that step is already shown.
     void showStep(const lab::GuideView& guide, int step);
     void addEvents(const lab::EventBatch& events);
+    /// Notes the student's actions among `events`, which must not wait for animations: a pause holds those back.
+    void noteActions(const lab::EventBatch& events);
+    /// Called when the exercise pauses the lab. Brings the picture to the front if the pause shows an effect of what
+    /// the student did. A pause before that asks for an action, which the guide explains.
+    void showPause();
     void clear();
 
 private:
@@ -33,6 +38,7 @@ private:
     int m_step = -1;
     bool m_needsEditor = false; ///< The step is solved in the editor, and has not passed yet.
     bool m_hasLoadedEdit = false;
+    bool m_hasStudentActed = false; ///< Since the step was shown.
 };
 
 } // namespace halab::app

@@ -15,6 +15,9 @@ namespace halab::app {
 
 namespace {
 
+/// The start of the link to a name. The name's index follows.
+constexpr QStringView nameLinkPrefix = u"name:";
+
 /// Wraps text at about 60 characters, because Qt doesn't wrap plain-text tooltips.
 QString wrapToolTipText(const QString& text)
 {
@@ -44,12 +47,14 @@ TermLabel::TermLabel(QWidget* parent)
     setTextInteractionFlags(Qt::TextSelectableByMouse | Qt::LinksAccessibleByMouse);
     connect(&Theme::instance(), &Theme::changed, this, &TermLabel::render);
     connect(this, &QLabel::linkActivated, this, [this](const QString& link) {
+        if (link.startsWith(nameLinkPrefix))
+            return Q_EMIT nameActivated(m_linkedNames.value(link.mid(nameLinkPrefix.size()).toInt()));
         m_hoveredLink = link; // a tap has no preceding hover
         showTermToolTip(QCursor::pos());
     });
     connect(this, &QLabel::linkHovered, this, [this](const QString& link) {
-        m_hoveredLink = link;
-        if (link.isEmpty())
+        m_hoveredLink = link.startsWith(nameLinkPrefix) ? QString() : link;
+        if (m_hoveredLink.isEmpty())
             QToolTip::hideText();
     });
 }
@@ -73,8 +78,31 @@ void TermLabel::render()
 {
     m_codeCharsPerLine = codeCharsPerLine();
     showLabText(this, m_markdown, m_lineHeight, m_codeCharsPerLine);
-    if (!m_terms.isEmpty())
-        setText(linkGlossaryTerms(QLabel::text(), m_terms));
+    if (!m_terms.isEmpty() || !m_linkedNames.isEmpty())
+        setText(withNameLinks(linkGlossaryTerms(QLabel::text(), m_terms)));
+}
+
+void TermLabel::setLinkedNames(const QStringList& names, bool isMarked)
+{
+    if (names == m_linkedNames && (names.isEmpty() || isMarked == m_areNamesMarked))
+        return;
+    m_linkedNames = names;
+    m_areNamesMarked = isMarked;
+    render();
+}
+
+QString TermLabel::withNameLinks(QString html) const
+{
+    const auto& colors = Theme::instance().colors();
+    const auto style = m_areNamesMarked ? QStringLiteral("color:%1").arg(colors.accentText.name())
+                                        : QStringLiteral("color:%1; text-decoration:none").arg(colors.text.name());
+    for (qsizetype i = 0; i < m_linkedNames.size(); ++i) {
+        const auto bold = QStringLiteral("<b>%1</b>").arg(m_linkedNames[i].toHtmlEscaped());
+        html.replace(bold,
+            QStringLiteral("<a href=\"%1%2\" style=\"%3\">%4</a>")
+                .arg(nameLinkPrefix, QString::number(i), style, bold));
+    }
+    return html;
 }
 
 int TermLabel::codeCharsPerLine() const

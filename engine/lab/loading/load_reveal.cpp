@@ -1,0 +1,79 @@
+#include "lab/loading/load_reveal.h"
+
+#include "base/text.h"
+#include "lab/action_wording.h"
+
+#include <algorithm>
+#include <array>
+#include <set>
+#include <string>
+#include <string_view>
+#include <vector>
+
+namespace halab::lab::loading {
+
+namespace {
+
+struct WindowPartName {
+    std::string_view name;
+    WindowPart part;
+};
+
+constexpr auto windowPartNames = std::to_array<WindowPartName>({{"story", WindowPart::Story},
+    {"tabs", WindowPart::Tabs}, {"faults", WindowPart::Faults}, {"legend", WindowPart::Legend},
+    {"positions", WindowPart::Positions}, {"time", WindowPart::Time}, {"try", WindowPart::Commands}});
+
+/// What one step adds to the calm view.
+struct StepAdditions {
+    std::set<WindowPart> parts;
+    std::vector<std::string> nodes;
+};
+
+StepAdditions readStepAdditions(const yaml::Node& node, const Exercise& exercise, Reading& reading)
+{
+    StepAdditions out;
+    std::vector<std::string> parts, knownParts;
+    MapReader fields(node, "an entry of “reveal”", reading);
+    fields.strings("parts", parts);
+    fields.strings("nodes", out.nodes);
+    fields.finish();
+    for (const auto& [name, part] : windowPartNames) {
+        knownParts.emplace_back(name);
+        if (std::erase(parts, name) > 0)
+            out.parts.insert(part);
+    }
+    for (const auto& name : parts)
+        reading.complain(
+            *node.find("parts"), "the window has no part “" + name + "”; its parts are " + joined(knownParts, ", "));
+    for (const auto& name : out.nodes)
+        if (exercise.node(name) == nullptr)
+            reading.complain(*node.find("nodes"), "this lab has no node “" + name + "”");
+    return out;
+}
+
+} // namespace
+
+void readReveal(MapReader& fields, Exercise& out, Reading& reading)
+{
+    const auto* value = fields.optional("reveal");
+    if (value == nullptr)
+        return;
+    MapReader byStepId(*value, "“reveal”", reading);
+    std::vector<StepAdditions> additions;
+    CalmStage stage;
+    for (const auto& step : out.steps) {
+        const auto* entry = byStepId.optional(step.id);
+        additions.push_back(entry != nullptr ? readStepAdditions(*entry, out, reading) : StepAdditions());
+        stage.hiddenNodes.insert(additions.back().nodes.begin(), additions.back().nodes.end());
+    }
+    byStepId.finish();
+    for (std::size_t i = 0; i < out.steps.size(); ++i) {
+        stage.parts.merge(additions[i].parts);
+        for (const auto& node : additions[i].nodes)
+            stage.hiddenNodes.erase(node);
+        out.steps[i].stage.calm = stage;
+        out.steps[i].stage.button = findCardButton(out.steps[i].text);
+    }
+}
+
+} // namespace halab::lab::loading
