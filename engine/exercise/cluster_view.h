@@ -137,6 +137,13 @@ struct SiteView {
 /// The kind of traffic on a link. `Write` is remote write.
 enum class LinkLayer { Scrape, Alert, Gossip, Notification, Write };
 
+/// What the trace says about the traffic on a link.
+enum class LinkDelivery {
+    Unknown, ///< There is no trace, as in a drawing, a watched cluster or a recording of release 1.5 and earlier.
+    None, ///< Nothing of the link's kind arrives.
+    Arriving,
+};
+
 /// An edge of the topology view, along which messages are animated.
 struct LinkView {
     std::string from, to;
@@ -167,6 +174,7 @@ struct LinkView {
     std::uint16_t wrongPort = 0;
     /// Says why the link leads nowhere although the network works, such as "wrong port 9095". Empty for a working link.
     std::string deadEnd = {};
+    LinkDelivery delivery = LinkDelivery::Unknown;
     static constexpr int addressesMax = 1000;
 
     bool operator==(const LinkView&) const = default;

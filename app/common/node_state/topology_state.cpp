@@ -50,7 +50,7 @@ bool TopologyState::hasSameParts(const TopologyState& other) const
     };
     return parts == other.parts &&
         std::ranges::equal(tokens, other.tokens, [](const auto& a, const auto& b) { return a.first == b.first; }) &&
-        tokenSlotsWanted() == other.tokenSlotsWanted() && std::ranges::equal(cards, other.cards, {}, partsOf, partsOf);
+        std::ranges::equal(cards, other.cards, {}, partsOf, partsOf);
 }
 
 std::string alertTitle(std::string_view name, std::string_view instance)

@@ -60,6 +60,8 @@ struct StoredRecord {
     /// True if this silence or notification log entry was stored less than recentHighlightDuration ago.
     bool isNew = false;
     std::string groupKey = {}; ///< For a log entry: the labels in the key of its group, such as {job="app"}.
+    bool isKeyInUse =
+        false; ///< For a log entry: true if the node's present configuration has made a group with its key.
     bool isOriginHidden = false; ///< True if the card must not say that it came from a peer.
 
     bool operator==(const StoredRecord&) const = default;
@@ -198,9 +200,10 @@ struct TopologyState {
     std::map<std::string, int> failedScrapes = {}; ///< By Prometheus: the targets whose latest scrape has failed.
     /// By Alertmanager, if its members have just changed: true if it has found a peer, false if it has lost one.
     std::map<std::string, bool> memberChanges = {};
-    std::set<std::string> highlightedNodes = {}; ///< See DecidingMoment::highlightedNodes.
+    std::set<std::string> highlightedNodes = {}; ///< See StepView::highlightedNodes.
     lab::CardTopic cardTopic = lab::CardTopic::LatestChange;
     AlertDetail alertDetail = AlertDetail::Name;
+    bool isOfCopy = false; ///< True for a simulated copy, whose events the lab's other panes do not have.
 
     /// Returns for each phone the nodes whose notifications of this step it lists.
     std::map<std::string, std::set<std::string>> senders() const;
@@ -211,8 +214,7 @@ struct TopologyState {
     const NodeCardState* findCard(const std::string& node) const;
     /// Returns the index of `server` in `servers`, or -1.
     int serverIndexOf(const std::string& server) const;
-    /// Returns true if every node card has the same sections in `other`, such as silences or the notification log. The
-    /// cards then keep their sizes.
+    /// Returns true if every node card has the same sections in `other`, such as silences or the notification log.
     bool hasSameParts(const TopologyState& other) const;
 };
 

@@ -101,9 +101,9 @@ enum class LinkVisibility { Hidden, Separate, InBundle };
 /// already drawn as cut off.
 LinkVisibility linkVisibility(const DiagramPlan& plan, const LinkView& link, const DiagramFocus& focus);
 Polyline linkPath(const DiagramScene& scene, const LinkView& link, const DiagramFocus& focus);
-/// Returns true if the link is drawn as busy. Gossip links are always active, and scrape links never are. Other links
-/// are active if they carry messages. An alert link is also active while its source has firing alerts, even if the
-/// destination is down.
+/// Returns true if the link is drawn as busy. Scrape links never are, nor are links over which nothing arrives. Of the
+/// others, gossip links are always active, alert links while their source has firing alerts, and all while they carry
+/// messages.
 bool isLinkActive(const DiagramPlan& plan, const LinkView& link);
 /// Returns true for an alert link whose sender has resolved alerts, but no firing one.
 bool carriesOnlyResolved(const DiagramPlan& plan, const LinkView& link);

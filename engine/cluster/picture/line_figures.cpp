@@ -12,7 +12,10 @@ namespace {
 
 constexpr double faintOpacity = 0.16, strongOpacity = 0.9;
 
-bool isAlive(const NodeView& node) { return node.state != NodeState::Stopped && node.state != NodeState::Killed; }
+bool isAlive(const NodeView& node)
+{
+    return node.state != NodeState::Stopped && node.state != NodeState::Killed && node.state != NodeState::Failed;
+}
 
 bool touches(const LinkView& link, const std::string& card) { return link.from == card || link.to == card; }
 
@@ -164,6 +167,8 @@ Polyline linkPath(const DiagramScene& scene, const LinkView& link, const Diagram
 
 bool isLinkActive(const DiagramPlan& plan, const LinkView& link)
 {
+    if (link.delivery == LinkDelivery::None)
+        return false;
     if (link.layer == LinkLayer::Alert && plan.cardOf(link.from)->badgeKind == "ok")
         return false; // a heartbeat is no reason for a red link
     const auto& holder = plan.cardOf(link.from)->kind == NodeKind::Balancer ? link.to : link.from;
@@ -200,9 +205,11 @@ void addLine(const DiagramScene& scene, const LinkView& link, const DiagramFocus
     const bool works = isAlive(source) && isAlive(target) && !link.cut;
     const bool knowsSenders =
         (link.layer == LinkLayer::Notification || link.layer == LinkLayer::Alert) && focus.senders.contains(link.to);
-    const bool isActive = knowsSenders ? focus.senders.at(link.to).contains(link.from) : isLinkActive(plan, link);
+    const bool isActive = knowsSenders
+        ? link.delivery != LinkDelivery::None && focus.senders.at(link.to).contains(link.from)
+        : isLinkActive(plan, link);
     auto line = lineFigure(link.layer, std::move(path), isActive);
-    if (knowsSenders && !isActive)
+    if (!isActive && (knowsSenders || link.delivery != LinkDelivery::Unknown))
         line.color = DiagramColor::Muted;
     else if (isActive && carriesOnlyResolved(plan, link))
         line.color = DiagramColor::Ok;
@@ -211,7 +218,7 @@ void addLine(const DiagramScene& scene, const LinkView& link, const DiagramFocus
     else if (link.degraded && isLarge)
         line.color = DiagramColor::Pending;
     const bool standsOut = isLarge && (link.cut || link.degraded || (works && touches(link, focusedCard(focus))));
-    const bool watchesPeer = works && source.kind == target.kind;
+    const bool watchesPeer = works && source.kind == target.kind && link.delivery != LinkDelivery::None;
     line.opacity = (works && isActive) || watchesPeer || standsOut ? strongOpacity : focus.idleOpacity;
     if (!focus.hovered.empty() && !touches(link, focus.hovered))
         line.opacity = faintOpacity;

@@ -210,6 +210,7 @@ SessionView::SessionView(World& world, Time startedAt, const Evidence& evidence,
 void SessionView::onEvent(const Event& event)
 {
     m_traffic.add(event);
+    m_deliveries.onEvent(event);
     m_judge.onEvent(event);
     if (event.kind == kind::nodeStarted)
         std::erase_if(m_failedJoins, [&](const auto& entry) { return entry.first.first == event.node; });
@@ -233,6 +234,7 @@ void SessionView::rebuildLinksFrom(const std::string& node)
             [&](const LinkView& link) { return link.from == spec.name; });
     }
     m_links = std::move(out);
+    m_deliveries.retainLinks(m_links);
 }
 
 const ApiResponse* SessionView::latestResponse(const std::string& node, const std::string& path) const
@@ -281,6 +283,7 @@ Snapshot SessionView::snapshot()
     out.links = m_links;
     markUnpeeredLinks(out);
     markFailedJoins(out);
+    m_deliveries.fill(out.links, out.now, m_evidence.tells(kind::gossipReceive));
     addGuests(out);
     const bool isOpenChallenge = m_exercise.isChallenge() && m_events.of(kind::labFinished).empty();
     for (auto& link : out.links) {
@@ -302,7 +305,7 @@ void SessionView::fillLinkFaults(LinkView& link) const
         link.fault = formatText(I18n::tr("%1 is cut off"), {cutOffName});
         return;
     }
-    // The deciding moment of a diagnosis is captured before the session reveals the hidden faults.
+    // The session reveals hidden faults at its next tick, but the lab may pause at the end of the diagnosis.
     const auto shownFaults = [this](const std::string& from, const std::string& to) {
         return hasPassedDiagnosis(m_exercise, m_events) ? m_world.links().asSet(from, to)
                                                         : m_wires.visibleFaults(from, to);

@@ -10,6 +10,7 @@
 #include "exercise/snapshot.h"
 #include "explain/notification_classifier.h"
 #include "lab/evidence/evidence.h"
+#include "lab/live/link_deliveries.h"
 
 #include <map>
 #include <string>
@@ -85,6 +86,7 @@ private:
     /// the Alertmanager, and when a peer joins it.
     std::map<std::pair<std::string, std::string>, int> m_failedJoins;
     Traffic m_traffic;
+    LinkDeliveries m_deliveries;
     explain::NotificationClassifier m_judge;
 };
 

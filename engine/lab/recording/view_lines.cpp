@@ -137,6 +137,8 @@ void write(json::Writer& out, Time start, const LinkView& link)
     fields.integer("addresses", link.addressCount, 1);
     fields.text("blocked", link.blockedTraffic);
     fields.text("dead_end", link.deadEnd);
+    fields.flag("arrives", link.delivery == LinkDelivery::Arriving);
+    fields.flag("idle", link.delivery == LinkDelivery::None);
     out.endObject();
 }
 
@@ -159,6 +161,10 @@ LinkView readLink(const json::Value& value, FieldReader& line)
     out.addressCount = std::clamp(in.smallInteger("addresses", 1), 1, LinkView::addressesMax);
     out.blockedTraffic = in.text("blocked");
     out.deadEnd = in.text("dead_end");
+    if (in.flag("arrives"))
+        out.delivery = LinkDelivery::Arriving;
+    else if (in.flag("idle"))
+        out.delivery = LinkDelivery::None;
     if (!in.isValid() || layer == linkLayerNames.end())
         line.invalidate();
     return out;

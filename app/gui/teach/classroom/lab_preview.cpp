@@ -81,7 +81,7 @@ classroom::LabPreview previewFromSnapshot(const lab::Snapshot& snapshot, int ste
         preview.links.push_back({.from = from,
             .to = to,
             .layer = std::string(layer->second),
-            .isBusy = link.messagesPerSecond > 0,
+            .isBusy = link.messagesPerSecond > 0 && link.delivery != lab::LinkDelivery::None,
             .isCut = link.cut,
             .isDegraded = link.degraded,
             .faultText = link.fault,

@@ -81,6 +81,9 @@ void TopologyView::showSnapshot(const lab::SnapshotPtr& snapshot, TopologyState 
     // The size of a projector's card depends on its text.
     if (isFirst || m_isProjector || !plan().hasSameLayoutAs(before) || !m_state.hasSameParts(stateBefore))
         return layOut();
+    // Cards that have made room for an alert keep it, so that an earlier moment or a resolved alert moves nothing.
+    if (m_state.tokenSlotsWanted() > m_tokenSlotsWanted)
+        return layOut();
     invalidateChanges(before);
     invalidateChanges(stateBefore);
     Q_EMIT contentChanged();
@@ -116,7 +119,8 @@ void TopologyView::invalidateChanges(const lab::picture::DiagramPlan& before)
             invalidateCard(name);
     }
     for (std::size_t i = 0; i < current.links.size(); ++i) {
-        if (isLinkActive(before, before.links[i]) == isLinkActive(current, current.links[i]) &&
+        if (before.links[i].delivery == current.links[i].delivery &&
+            isLinkActive(before, before.links[i]) == isLinkActive(current, current.links[i]) &&
             carriesOnlyResolved(before, before.links[i]) == carriesOnlyResolved(current, current.links[i]))
             continue;
         if (current.bundleOf(current.links[i]))
@@ -363,6 +367,7 @@ void TopologyView::layOutIn(const QRectF& layoutArea)
     const auto style = chooseTopologyStyle(
         wholePlan, m_state, layoutArea.size() / m_scale, m_isProjector ? CardUse::Projector : screenUse);
     m_cardStyle = style.cards;
+    m_tokenSlotsWanted = m_state.tokenSlotsWanted();
     m_showsState = style.showsState;
     m_showsBands = style.showsBands;
     m_scene.em = style.measures.em;
@@ -455,7 +460,10 @@ QRectF TopologyView::frameRect(std::size_t frame) const
     return m_viewport->transform().mapRect(toQRectF(m_scene.layout.frames[frame].box));
 }
 
-bool TopologyView::offersWhy() const { return isSignalConnected(QMetaMethod::fromSignal(&TopologyView::whyRequested)); }
+bool TopologyView::offersWhy() const
+{
+    return !m_state.isOfCopy && isSignalConnected(QMetaMethod::fromSignal(&TopologyView::whyRequested));
+}
 
 qreal TopologyView::scale() const { return m_viewport->scale(); }
 

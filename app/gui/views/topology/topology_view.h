@@ -219,6 +219,7 @@ private:
     bool m_showsState = false, m_showsBands = false;
     qreal m_scale = 1;
     NodeCardStyle m_cardStyle;
+    int m_tokenSlotsWanted = 0; ///< TopologyState::tokenSlotsWanted() at the last layout.
     QString m_selectedNode;
     /// The selected link, if any. A node (m_selectedNode) can be selected at the same time.
     std::optional<lab::LinkView> m_selectedLink;
