@@ -52,6 +52,21 @@ Box boundsOf(const Polyline& path)
     return {left.x, top.y, right.x - left.x, bottom.y - top.y};
 }
 
+bool crosses(const Polyline& path, const Box& box)
+{
+    const auto crossesBox = [&](const Point& a, const Point& b) {
+        if (std::max(a.x, b.x) < box.x || std::min(a.x, b.x) > box.right() || std::max(a.y, b.y) < box.y ||
+            std::min(a.y, b.y) > box.bottom())
+            return false;
+        // The segment's line passes the box if it is no farther from the centre than the farthest corner.
+        const double dx = b.x - a.x, dy = b.y - a.y;
+        const Point center = box.center();
+        return std::abs(dx * (center.y - a.y) - dy * (center.x - a.x)) <=
+            (std::abs(dx) * box.height + std::abs(dy) * box.width) / 2;
+    };
+    return std::ranges::adjacent_find(path, crossesBox) != path.end();
+}
+
 void curveTo(Polyline& path, const Point& control1, const Point& control2, const Point& end)
 {
     constexpr int segments = 24;

@@ -34,6 +34,8 @@ using Polyline = std::vector<Point>;
 Point pointAlong(const Polyline& path, double fraction);
 double distanceTo(const Polyline& path, const Point& point);
 Box boundsOf(const Polyline& path);
+/// Returns true if any part of `path` lies inside `box`.
+bool crosses(const Polyline& path, const Box& box);
 /// Extends the path from its last point with a cubic Bézier curve.
 void curveTo(Polyline& path, const Point& control1, const Point& control2, const Point& end);
 

@@ -43,12 +43,10 @@ class StatePictureTest : public QObject {
 private Q_SLOTS:
     void faultMarkerAvoidsCrossingLine()
     {
-        std::vector<QPointF> points;
-        for (int offset = 0; offset <= 200; offset += 10)
-            points.insert(points.end(), {QPointF(100, offset), QPointF(offset, 100)});
-        QPainterPath link({100, 0});
-        link.lineTo(100, 200);
-        const LinkLabelPlacer placer({0, 0, 200, 200}, {}, points);
+        const lab::picture::Polyline link{{100, 0}, {100, 200}};
+        const lab::picture::Figures lines{lab::picture::lineFigure(lab::LinkLayer::Gossip, link, true),
+            lab::picture::lineFigure(lab::LinkLayer::Alert, {{0, 100}, {200, 100}}, true)};
+        const LinkLabelPlacer placer({0, 0, 200, 200}, {}, lines);
         for (const auto& textSize : {QSizeF(), QSizeF(40, 12)})
             QVERIFY(!placer.findPlacement(link, 20, textSize, 4).marker.contains(100, 100));
     }

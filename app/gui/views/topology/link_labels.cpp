@@ -9,7 +9,6 @@
 #include "gui/views/topology/topology_view.h"
 
 #include <QPainter>
-#include <QPainterPath>
 
 #include <algorithm>
 #include <utility>
@@ -47,20 +46,6 @@ bool connectsSameNodes(const lab::LinkView& a, const lab::LinkView& b)
 
 } // namespace
 
-/// Returns sample points along all visible lines, close enough that a marker cannot lie between two of them.
-static std::vector<QPointF> linePoints(const lab::picture::Figures& figures)
-{
-    constexpr qreal spacing = 6;
-    std::vector<QPointF> points;
-    for (const auto& figure : figures) {
-        const int segmentCount = std::clamp(int((figure.box.width + figure.box.height) / spacing), 8, 128);
-        for (int i = 0; i <= segmentCount && !figure.points.empty() && figure.fill == lab::picture::DiagramColor::None;
-             ++i)
-            points.push_back(toQPointF(lab::picture::pointAlong(figure.points, qreal(i) / segmentCount)));
-    }
-    return points;
-}
-
 static std::vector<QRectF> chipBoxes(const TopologyView& topology)
 {
     const NodePainter painter(topology);
@@ -97,20 +82,20 @@ void LinkLabels::placeFaultLabels(const lab::picture::Figures& figures, const st
         occupied.push_back(toQRectF(placement.card.expanded(cardClearance)));
     for (const auto& frame : layout.frames)
         occupied.push_back(toQRectF(frame.title));
-    const auto lines = linePoints(figures);
-    LinkLabelPlacer placer({0, 0, layout.size.width, layout.size.height}, std::move(occupied), lines);
+    LinkLabelPlacer placer({0, 0, layout.size.width, layout.size.height}, std::move(occupied), figures);
     for (const auto& link : faults) {
         const bool isHovered = m_topology.hoveredCard() == link.from || m_topology.hoveredCard() == link.to;
         placeFaultLabel(link, placer, faults.size() <= labelledFaultsMax || isHovered);
     }
 }
 
-/// Places the marker and text of a faulty link. If space is short, drops the second line and then all text. In a
-/// diagram with bundled links, the marker is dropped too if it has no free position. The link's tooltip always remains.
+/// Places the marker and text of a faulty link. If space is short, drops the second line and then all text. The marker
+/// shrinks, and is then dropped, if it would touch another link. Bundled links always touch others, so their marker is
+/// dropped only if it has no free position. The link's tooltip always remains.
 void LinkLabels::placeFaultLabel(const lab::LinkView& link, LinkLabelPlacer& placer, bool showsText)
 {
-    const auto path = toPainterPath(m_topology.routeOf(link));
-    if (path.isEmpty())
+    const auto& path = m_topology.routeOf(link);
+    if (path.empty())
         return;
     const auto faultText = showsText ? sanitizeLine(link.fault.empty() ? link.deadEnd : link.fault) : QString();
     QStringList lines{faultText.section(QStringLiteral(", "), 0, 0), faultText.section(QStringLiteral(", "), 1)};
@@ -125,7 +110,9 @@ void LinkLabels::placeFaultLabel(const lab::LinkView& link, LinkLabelPlacer& pla
         lines = QStringList{lines.value(0), StateText::lostGossip(*lost)};
     const QFontMetricsF metrics(faultFont(m_topology, 0));
     constexpr qreal markLines = 1.6;
-    const qreal side = metrics.height() * markLines;
+    const qreal fullSide = metrics.height() * markLines;
+    const qreal side =
+        placer.findPlacement(path, fullSide, {}, markerTextGap).isAmbiguous ? metrics.height() : fullSide;
     auto placerAvoidingTrunks = placer; // a marker on a trunk would appear to apply to all its links
     for (const auto& bus : m_topology.scene().layout.bundles)
         for (const auto& trunk : bus.trunk)
@@ -144,7 +131,8 @@ void LinkLabels::placeFaultLabel(const lab::LinkView& link, LinkLabelPlacer& pla
             break;
         lines.removeLast();
     }
-    if (!m_topology.plan().bundles.empty() && !placer.isFree(placement.marker)) // the line itself shows the fault
+    const bool hasRoom = m_topology.plan().bundles.empty() ? !placement.isAmbiguous : placer.isFree(placement.marker);
+    if (!hasRoom) // the line itself shows the fault
         return;
     for (auto& earlier : m_linkLabels) // markers take precedence over text
         if (earlier.placement.textBox.intersects(placement.marker))
@@ -158,10 +146,10 @@ void LinkLabels::paintFaultLabel(QPainter& painter, const LinkLabel& label) cons
 {
     const auto& theme = Theme::instance();
     const auto color = label.link.cut ? theme.colors().alert : theme.colors().pending;
-    const auto& [ring, textBox] = label.placement;
+    const QRectF& ring = label.placement.marker;
+    const QRectF& textBox = label.placement.textBox;
     painter.setPen(Qt::NoPen);
-    // the text may cross lines, so give it a background
-    if (!textBox.isNull() && (!m_topology.plan().bundles.empty() || !m_topology.plan().frames.empty())) {
+    if (!textBox.isNull()) { // the text may cross its own line or a frame, so give it a background
         painter.setBrush(theme.colors().canvas);
         painter.drawRoundedRect(textBox.adjusted(-2, 0, 2, 0), 4, 4);
     }
@@ -186,7 +174,7 @@ void LinkLabels::place(const lab::picture::Figures& figures, const std::vector<l
     auto occupied = chipBoxes(m_topology);
     for (const auto& label : m_linkLabels)
         occupied.insert(occupied.end(), {label.placement.marker, label.placement.textBox});
-    m_notes = placeLinkNotes(m_topology, std::move(occupied));
+    m_notes = placeLinkNotes(m_topology, std::move(occupied), figures);
 }
 
 void LinkLabels::paint(QPainter& painter) const

@@ -4,9 +4,11 @@
 #include "gui/kit/theme/shapes.h"
 #include "gui/kit/theme/theme.h"
 #include "gui/views/topology/figure_painting.h"
+#include "gui/views/topology/link_label_placer.h"
 #include "gui/views/topology/topology_view.h"
 
 #include <algorithm>
+#include <cmath>
 
 namespace halab::app {
 
@@ -38,9 +40,22 @@ std::optional<LinkNote> nameOfPeerLink(const TopologyView& topology, lab::LinkLa
             layer == lab::LinkLayer::Gossip ? TopologyView::tr("gossip") : TopologyView::tr("scrapes", "a noun")}};
 }
 
+/// Returns the boxes to try for a note of `size` at the point `at` of its link. A name stands beside the link, clear of
+/// passing messages. Any other note lies on it.
+std::vector<QRectF> noteBoxesAt(const QPointF& at, const QSizeF& size, const LinkNote& note, bool isLevel, qreal em)
+{
+    QRectF box({}, size);
+    box.moveCenter(at);
+    if (note.kind != LinkNote::Kind::Name)
+        return {box};
+    const QPointF offset = isLevel ? QPointF(0, size.height() / 2 + 1.1 * em) : QPointF(size.width() / 2 + 1.3 * em, 0);
+    return {box.translated(offset), box.translated(-offset)};
+}
+
 } // namespace
 
-std::vector<PlacedLinkNote> placeLinkNotes(const TopologyView& topology, std::vector<QRectF> occupied)
+std::vector<PlacedLinkNote> placeLinkNotes(
+    const TopologyView& topology, std::vector<QRectF> occupied, const lab::picture::Figures& figures)
 {
     std::vector<PlacedLinkNote> out;
     if (!topology.plan().bundles.empty())
@@ -52,27 +67,22 @@ std::vector<PlacedLinkNote> placeLinkNotes(const TopologyView& topology, std::ve
     for (const auto& [name, placement] : topology.scene().layout.cards)
         occupied.push_back(toQRectF(placement.card));
     const QRectF bounds(0, 0, topology.scene().layout.size.width, topology.scene().layout.size.height);
+    LinkLabelPlacer placer(bounds, std::move(occupied), figures);
     const qreal em = topology.cardStyle().em();
     for (const auto& note : notes) {
         const auto& route = topology.routeOf(topology.lineOf({.from = note.from, .to = note.to, .layer = note.layer}));
         if (route.empty() || !topology.isLayerVisible(note.layer))
             continue;
         const QFontMetricsF metrics(linkNoteFont(topology, note));
-        const QPointF middle = toQPointF(lab::picture::pointAlong(route, 0.5));
+        const bool isLevel = std::abs(route.front().y - route.back().y) < em;
+        const auto padding = note.kind == LinkNote::Kind::Name ? QSizeF(0, 0) : QSizeF(2.5 * em, 0.5 * em);
         for (const auto& text : note.texts) {
-            QRectF box(0, 0, metrics.horizontalAdvance(text) + 2, metrics.height());
-            if (note.kind != LinkNote::Kind::Name)
-                box.adjust(0, 0, 2.5 * em, 0.5 * em);
-            box.moveCenter(middle);
-            const bool isLevel = std::abs(route.front().y - route.back().y) < em;
-            if (note.kind == LinkNote::Kind::Name && isLevel)
-                box.moveTop(middle.y() + 1.1 * em); // below a passing message
-            else if (note.kind == LinkNote::Kind::Name)
-                box.moveLeft(middle.x() + 1.3 * em);
-            const auto covers = [&](const QRectF& other) { return other.intersects(box); };
-            if (!bounds.contains(box) || std::ranges::any_of(occupied, covers))
+            const auto size = QSizeF(metrics.horizontalAdvance(text) + 2, metrics.height()) + padding;
+            const auto box =
+                placer.findBoxAlong(route, [&](const QPointF& at) { return noteBoxesAt(at, size, note, isLevel, em); });
+            if (box.isNull())
                 continue;
-            occupied.push_back(box);
+            placer.reserve({.textBox = box});
             out.push_back({.note = note, .text = text, .box = box});
             break;
         }
