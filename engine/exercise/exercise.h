@@ -186,9 +186,9 @@ struct Challenge {
 
 /// Selects a step's deciding moment. Parsed from the `moment` key of a step.
 struct StepMoment {
-    std::optional<EventPattern> on = {}; ///< std::nullopt selects the last pass of a check that is not a question.
+    std::optional<EventPattern> on = {}; ///< std::nullopt selects the latest event that the checks rest on.
     Duration after{}; ///< The time from the event `on` to the moment.
-    std::vector<std::string> highlight = {}; ///< Nodes or roles. If empty, the node of the step's anchor.
+    std::vector<std::string> highlight = {}; ///< Nodes or roles. If empty, the node that acts at the moment.
 };
 
 struct Step {
@@ -241,6 +241,7 @@ struct Incident;
 enum class GradingRules {
     Release11, ///< Checks neither reopen nor wait for peers.
     Release14, ///< The student's actions restart only deadlines without a countdown.
+    Release15, ///< A deadline counts from the first attempt, even if the student has taken that back.
     Current,
 };
 

@@ -59,7 +59,10 @@ const CheckView* StepView::mainCheck() const
     return found;
 }
 
-bool CheckView::hasDeadline() const { return windowTo > Duration::zero() && windowTo < Temporal::studentWindowMin; }
+bool CheckView::hasDeadline() const
+{
+    return canExpire && windowTo > Duration::zero() && windowTo < Temporal::studentWindowMin;
+}
 
 Duration CheckView::timeLeft() const
 {
@@ -67,7 +70,7 @@ Duration CheckView::timeLeft() const
         return {};
     if (remaining > Duration::zero() || !hasDeadline())
         return remaining;
-    return std::max(Duration::zero(), windowTo + deadlineExtension - elapsed);
+    return std::max(Duration::zero(), windowTo + tolerance + deadlineExtension - elapsed);
 }
 
 bool CheckView::isAnswerWrong(const GuideQuestionView& question) const

@@ -16,6 +16,7 @@
 #include <map>
 #include <memory>
 #include <optional>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -132,6 +133,9 @@ struct CheckView {
     bool reportsMistake = false;
     bool advisesRetry = false; ///< True if `text` tells the student to try the step again.
     Duration deadlineExtension{}; ///< How far the student's actions have postponed `windowTo`.
+    Duration tolerance{}; ///< How long after `windowTo` the check can still pass.
+    bool canExpire = true; ///< False if the window begins again whenever it ends, as for a goal.
+    bool isNewAttempt = false; ///< True if the check's timer has started again with another attempt at the step.
 
     /// Returns true if the servers have a limited time. A very long window only waits for the student.
     bool hasDeadline() const;
@@ -264,6 +268,8 @@ struct StepView {
     Time countsFrom = zeroTime;
     /// What the picture holds while the student reads the finished step. nullptr if there is nothing to hold.
     std::shared_ptr<const DecidingMoment> moment = {};
+    bool isJudgedOnCopy = false; ///< True if the step has passed, and its main check is a drill.
+    std::set<std::string> highlightedNodes = {}; ///< The nodes whose cards show the cause, once the step has passed.
     /// The student's changes to files and flags in this step, or nullptr. They may contain secrets.
     std::shared_ptr<const std::vector<LabCommand>> edits = {};
     bool hasFailedAttempt = false;

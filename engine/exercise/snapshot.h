@@ -11,7 +11,6 @@
 
 #include <cstdint>
 #include <memory>
-#include <set>
 #include <string>
 #include <vector>
 
@@ -66,11 +65,16 @@ struct Snapshot {
 using SnapshotPtr = std::shared_ptr<const Snapshot>;
 using EventBatch = std::shared_ptr<const std::vector<Event>>;
 
-/// The cluster at the moment that a finished step's takeaway describes.
+/// The cluster at the event that a finished step's checks rest on.
 struct DecidingMoment {
-    SnapshotPtr snapshot; ///< Has the nodes, links and machines, but no guide.
-    int step = 0; ///< The zero-based step in which it happened. A quiz shares the moment of the step before it.
-    std::set<std::string> highlightedNodes = {}; ///< The nodes whose cards show the cause.
+    /// The longest time from an event to the pass of a check that rests on it. A check may need a poll to see it.
+    static constexpr std::chrono::milliseconds captureDelayMax{1000};
+
+    SnapshotPtr snapshot;
+    int step = 0; ///< The zero-based step that holds it.
+    Event event = {};
+    /// The cluster when the step's last check was decided. The story and the evidence are shown up to then.
+    SnapshotPtr outcome = snapshot;
 };
 
 } // namespace halab::lab

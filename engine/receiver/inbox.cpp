@@ -45,6 +45,20 @@ std::string labelsText(const json::Value& labels)
     return model::Labels::from(std::move(pairs)).toString();
 }
 
+/// The names and instances of several alerts.
+struct AlertNames {
+    std::set<std::string> names, instances;
+
+    void add(const json::Value& labels)
+    {
+        if (const auto name = labels["alertname"].text(); !name.empty())
+            names.insert(name);
+        if (const auto instance = labels["instance"].text(); !instance.empty())
+            instances.insert(instance);
+    }
+    std::string text() const { return joined(names) + (instances.empty() ? "" : " (" + joined(instances) + ')'); }
+};
+
 std::string cell(const std::string& text) { return escapeHtml(escapeLineForDisplay(text)); }
 
 constexpr char pageHead[] = R"(<!DOCTYPE html>
@@ -68,17 +82,18 @@ Notification readNotification(std::string_view body)
     notification.receiver = message["receiver"].text();
     notification.reason = message["notification_reason"].text();
 
-    std::set<std::string> names, instances;
+    AlertNames all, firing, resolved;
     if (const auto* alerts = message["alerts"].array())
         for (const auto& alert : *alerts) {
-            ++(alert["status"].text() == "resolved" ? notification.resolved : notification.firing);
-            if (const auto name = alert["labels"]["alertname"].text(); !name.empty())
-                names.insert(name);
-            if (const auto instance = alert["labels"]["instance"].text(); !instance.empty())
-                instances.insert(instance);
+            const bool isResolved = alert["status"].text() == "resolved";
+            ++(isResolved ? notification.resolved : notification.firing);
+            all.add(alert["labels"]);
+            (isResolved ? resolved : firing).add(alert["labels"]);
         }
-    notification.alertname = joined(names);
-    notification.instances = joined(instances);
+    notification.alertname = joined(all.names);
+    notification.instances = joined(all.instances);
+    notification.firingAlerts = firing.text();
+    notification.resolvedAlerts = resolved.text();
     if (message["alerts"].size() > 0)
         notification.labels = labelsText(message["alerts"].at(0)["labels"]);
     json::Writer writer;

@@ -24,6 +24,7 @@ struct Notification {
     std::string reason; ///< why it was sent, in the words of Alertmanager since 0.32
     int firing = 0, resolved = 0;
     std::string alertname, instances, labels; ///< of the alerts; labels of the first, {a="b"}
+    std::string firingAlerts, resolvedAlerts; ///< The alerts of each status, such as "AppDown (app-1:8080)".
     std::string alerts; ///< as posted, as JSON
     std::string body;
 };

@@ -208,6 +208,10 @@ private:
             {"firing", static_cast<std::int64_t>(one.firing)},
             {"resolved", static_cast<std::int64_t>(one.resolved)}, {"alertname", one.alertname},
             {"instances", one.instances}, {"labels", one.labels}};
+        if (one.firing > 0 && one.resolved > 0) {
+            fields.emplace_back("firing_alerts", one.firingAlerts);
+            fields.emplace_back("resolved_alerts", one.resolvedAlerts);
+        }
         if (!one.reason.empty())
             fields.emplace_back("reason_told", one.reason);
         m_host.trace().record(kind::notificationReceived, std::move(fields));

@@ -444,7 +444,7 @@ steps:
       - stop: {node: app-3}
       - run_until: {check: c5}
       - run_until: {check: c6}
-    moment: {highlight: [prometheus-1]}
+    moment: {on: {kind: notification.received, match: {instance: "app-3:8080"}}, highlight: [prometheus-1]}
     checks:
       - id: c5
         title: Both Alertmanagers receive the alert

@@ -263,7 +263,7 @@ steps:
     anchor: {kind: notification.sent, reason: new_alerts_in_group} # a reminder must not start its own clock
     solve:
       - run_until: {check: c3}
-    moment: {on: {kind: step.started}, after: {workshop: 151s, classroom: 13s}, highlight: [alertmanager-1]}
+    moment: {highlight: [alertmanager-1]}
     checks:
       - id: c3
         title: The reminder arrives
@@ -293,7 +293,8 @@ steps:
           say: With these timers, when will the reminder come?
           notes: Collect a few numbers. Nearly everybody reads only `repeat_interval` and says {{repeat}}.
         - id: due
-          at: moment
+          on: {kind: step.started}
+          after: {workshop: 151s, classroom: 13s}
           point: [webhook]
           lead: "{{repeat}} have passed since the last notification."
           say: The alerts still fire, but no reminder has arrived.

@@ -14008,6 +14008,31 @@ hochverfügbar</translation>
         <source>Press *%2* on %1, then *Create*</source>
         <translation>Klick bei %1 auf *%2*, dann auf *Anlegen*</translation>
     </message>
+    <message>
+        <source>You see a simulated copy of your cluster, in the trial “%1”.</source>
+        <translation>Du siehst eine simulierte Kopie deines Clusters, im Versuch „%1“.</translation>
+    </message>
+    <message>
+        <source>%1 has notified %2 of several alerts: %3 firing and %4 resolved.</source>
+        <translation>%1 hat %2 über mehrere Alerts benachrichtigt. „firing“: %3, „resolved“: %4.</translation>
+    </message>
+    <message>
+        <source>%1 has notified %2 that %3 is firing and %4 is resolved.</source>
+        <translation>%1 hat %2 benachrichtigt, dass %3 feuert und %4 „resolved“ ist.</translation>
+    </message>
+    <message>
+        <source>You see the deciding moment, at %1: %2</source>
+        <translation>Du siehst den entscheidenden Moment, bei %1: %2</translation>
+    </message>
+    <message>
+        <source>You see the deciding moment, at %1, %2 after this: %3</source>
+        <translation>Du siehst den entscheidenden Moment, bei %1, %2 nach diesem Ereignis: %3</translation>
+    </message>
+    <message>
+        <source>firing: %1; resolved: %2</source>
+        <comment>the alerts of a notification</comment>
+        <translation>„firing“: %1; „resolved“: %2</translation>
+    </message>
 </context>
 <context>
     <name>InspectorPages</name>
@@ -16290,20 +16315,20 @@ HA Lab hat keine Schrift, die sie drucken kann. Ein Bericht als Webseite behält
         <translation>%1 auf Platte</translation>
     </message>
     <message>
-        <source>Last 2 keys · bold: written here</source>
-        <translation>Letzte 2 Schlüssel · fett: von hier</translation>
-    </message>
-    <message>
-        <source>Group keys · bold: written here</source>
-        <translation>Gruppenschlüssel · fett: von hier</translation>
-    </message>
-    <message>
         <source>Silences · %1 lost</source>
         <translation>Silences · %1 verloren</translation>
     </message>
     <message>
         <source>Active silences</source>
         <translation>Aktive Silences</translation>
+    </message>
+    <message>
+        <source>Last 2 keys · bold: used here</source>
+        <translation>Letzte 2 Schlüssel · fett: hier aktiv</translation>
+    </message>
+    <message>
+        <source>Group keys · bold: used here</source>
+        <translation>Gruppenschlüssel · fett: hier aktiv</translation>
     </message>
 </context>
 <context>
@@ -16956,10 +16981,6 @@ HA Lab hat keine Schrift, die sie drucken kann. Ein Bericht als Webseite behält
         <source>Show the present</source>
         <translation>Gegenwart zeigen</translation>
     </message>
-    <message>
-        <source>You see the deciding moment, at %1.</source>
-        <translation>Du siehst den entscheidenden Moment, bei %1.</translation>
-    </message>
 </context>
 <context>
     <name>halab::app::CardList</name>
@@ -17094,6 +17115,14 @@ Klick blendet diese Zeitreihe aus. Strg+Klick zeigt nur diese.</translation>
     <message>
         <source>At most %1 s more.</source>
         <translation>Noch höchstens %1 s.</translation>
+    </message>
+    <message>
+        <source>Counted from your last attempt.</source>
+        <translation>Gezählt ab deinem letzten Versuch.</translation>
+    </message>
+    <message>
+        <source>Counted from your last action.</source>
+        <translation>Gezählt ab deiner letzten Aktion.</translation>
     </message>
 </context>
 <context>

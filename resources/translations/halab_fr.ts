@@ -14008,6 +14008,31 @@ en haute disponibilité</translation>
         <source>Press *%2* on %1, then *Create*</source>
         <translation>Cliquez sur *%2* pour %1, puis sur *Créer*</translation>
     </message>
+    <message>
+        <source>You see a simulated copy of your cluster, in the trial “%1”.</source>
+        <translation>Vous voyez une copie simulée de votre cluster, dans l’essai « %1 ».</translation>
+    </message>
+    <message>
+        <source>%1 has notified %2 of several alerts: %3 firing and %4 resolved.</source>
+        <translation>%1 a notifié plusieurs alertes à %2. Actives : %3, résolues : %4.</translation>
+    </message>
+    <message>
+        <source>%1 has notified %2 that %3 is firing and %4 is resolved.</source>
+        <translation>%1 a notifié à %2 que %3 est active et que %4 est résolue.</translation>
+    </message>
+    <message>
+        <source>You see the deciding moment, at %1: %2</source>
+        <translation>Vous voyez le moment décisif, à %1 : %2</translation>
+    </message>
+    <message>
+        <source>You see the deciding moment, at %1, %2 after this: %3</source>
+        <translation>Vous voyez le moment décisif, à %1, %2 après ceci : %3</translation>
+    </message>
+    <message>
+        <source>firing: %1; resolved: %2</source>
+        <comment>the alerts of a notification</comment>
+        <translation>actives : %1 ; résolues : %2</translation>
+    </message>
 </context>
 <context>
     <name>InspectorPages</name>
@@ -16290,20 +16315,20 @@ HA Lab n&apos;a pas de police capable de les imprimer. Un rapport sous forme de 
         <translation>%1 sur disque</translation>
     </message>
     <message>
-        <source>Last 2 keys · bold: written here</source>
-        <translation>2 dernières clés · gras&#xa0;: écrite ici</translation>
-    </message>
-    <message>
-        <source>Group keys · bold: written here</source>
-        <translation>Clés de groupe · gras&#xa0;: écrite ici</translation>
-    </message>
-    <message>
         <source>Silences · %1 lost</source>
         <translation>Silences · perte de %1</translation>
     </message>
     <message>
         <source>Active silences</source>
         <translation>Silences actifs</translation>
+    </message>
+    <message>
+        <source>Last 2 keys · bold: used here</source>
+        <translation>2 dernières clés · gras : active ici</translation>
+    </message>
+    <message>
+        <source>Group keys · bold: used here</source>
+        <translation>Clés de groupe · gras : active ici</translation>
     </message>
 </context>
 <context>
@@ -16956,10 +16981,6 @@ HA Lab n&apos;a pas de police capable de les imprimer. Un rapport sous forme de 
         <source>Show the present</source>
         <translation>Voir le présent</translation>
     </message>
-    <message>
-        <source>You see the deciding moment, at %1.</source>
-        <translation>Vous voyez le moment décisif, à %1.</translation>
-    </message>
 </context>
 <context>
     <name>halab::app::CardList</name>
@@ -17094,6 +17115,14 @@ Un clic masque cette série. Ctrl+clic affiche seulement celle-ci.</translation>
     <message>
         <source>At most %1 s more.</source>
         <translation>Encore %1 s au plus.</translation>
+    </message>
+    <message>
+        <source>Counted from your last attempt.</source>
+        <translation>Compté depuis votre dernier essai.</translation>
+    </message>
+    <message>
+        <source>Counted from your last action.</source>
+        <translation>Compté depuis votre dernière action.</translation>
     </message>
 </context>
 <context>

@@ -110,6 +110,25 @@ private Q_SLOTS:
         QCOMPARE(m_session->runner().score(), verdict == ExerciseVerdict::Pass ? 60 : 20);
     }
 
+    /// The first check passes at the first stop, so starting the node again does not end that attempt by itself.
+    void repeatedCommandRestartsTheDeadline()
+    {
+        openLab(lt::with(lt::smallLab(), "      - id: stopped\n        points: 60\n",
+            "      - {id: late, points: 20, event: {kind: node.paused, at: spare}, eventually: {within: 6s}}\n"
+            "      - id: stopped\n        points: 40\n"));
+        for (const char* fault : {"stop", "start"}) {
+            QVERIFY(lt::act(*m_session, fault, "hook"));
+            runFor(2s);
+        }
+        QVERIFY(!firstCheck().isNewAttempt);
+        QVERIFY(lt::act(*m_session, "stop", "hook"));
+        runFor(5s);
+        QVERIFY(firstCheck().isNewAttempt && firstCheck().elapsed <= 5s);
+        QVERIFY(lt::act(*m_session, "pause", "spare"));
+        runFor(1s);
+        QCOMPARE(m_session->runner().currentStep(), 1);
+    }
+
     /// A check of a later step can pass early. Its points are added only when the guide reaches that step.
     void unreachedStepEarnsNoPoints()
     {

@@ -76,7 +76,7 @@ PlayedScene makePlayedScene(
     out.state.alertDetail = chooseAlertDetail(out.scene, out.state);
     out.state.highlightedNodes = {focus.pointedParts.begin(), focus.pointedParts.end()};
     if (out.scene.moment && focus.pointedParts.empty())
-        out.state.highlightedNodes = out.scene.moment->highlightedNodes;
+        out.state.highlightedNodes = snapshot.guide.steps.at(std::size_t(out.scene.moment->step)).highlightedNodes;
     if (out.scene.subject == lab::SceneSubject::Story)
         out.story = selectSceneStory(out.scene, snapshot, story);
     if (out.scene.subject == lab::SceneSubject::Chart) {

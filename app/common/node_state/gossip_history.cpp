@@ -7,6 +7,7 @@
 
 #include <algorithm>
 #include <iterator>
+#include <ranges>
 #include <set>
 #include <string_view>
 
@@ -63,6 +64,10 @@ void GossipHistory::add(const Event& event)
     } else if (eventKind == kind::nflogLogged || eventKind == kind::nflogMerged ||
         eventKind == kind::notificationSent) {
         addLogEntry(event); // a real Alertmanager doesn't report the log write, only the send
+    } else if (eventKind == kind::groupCreated || eventKind == kind::groupFlush) {
+        addGroup(event); // a real Alertmanager reports only the flush
+    } else if (eventKind == kind::configReloaded && event.fieldBool("ok")) {
+        appendBounded(m_members[event.node].groups, {.at = event.at, .key = {}});
     } else if (eventKind.starts_with("silence.")) {
         addSilence(event);
     } else if (eventKind == kind::notificationReceived) {
@@ -72,6 +77,7 @@ void GossipHistory::add(const Event& event)
     } else if (eventKind == kind::nodeStarted) {
         auto& member = m_members[event.node];
         appendBounded(member.starts, {.at = event.at, .hadEmptyLog = !member.hasEntries});
+        appendBounded(member.groups, {.at = event.at, .key = {}});
     } else if (eventKind == kind::nodeWiped) {
         m_members[event.node].hasEntries = false;
     } else if (eventKind == kind::linkChanged) {
@@ -96,6 +102,21 @@ void GossipHistory::addLogEntry(const Event& event)
                 .peer = event.fieldText("from"),
                 .at = event.at,
                 .groupKey = lab::formatGroupLabels(group)}});
+}
+
+void GossipHistory::addGroup(const Event& event)
+{
+    auto& member = m_members[event.node];
+    if (auto key = lab::formatGroupLabels(event.fieldText("group")); !usesGroupKey(member, key, event.at))
+        appendBounded(member.groups, {.at = event.at, .key = std::move(key)});
+}
+
+bool GossipHistory::usesGroupKey(const MemberHistory& member, const std::string& key, Time moment)
+{
+    for (const auto& group : std::views::reverse(member.groups))
+        if (group.at <= moment && (group.key.empty() || group.key == key))
+            return !group.key.empty();
+    return false;
 }
 
 void GossipHistory::addSilence(const Event& event)
@@ -164,6 +185,9 @@ StoredRecords GossipHistory::notificationLog(const std::string& node, Time momen
     }
     if (entries.size() > 1)
         out.previous = withNewFlagAt(entries[1]->record, moment);
+    for (auto* entry : {&out.newest, &out.previous})
+        if (*entry)
+            (*entry)->isKeyInUse = usesGroupKey(member->second, (*entry)->groupKey, moment);
     return out;
 }
 

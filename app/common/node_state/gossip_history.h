@@ -54,8 +54,14 @@ private:
         Time at = zeroTime;
         bool hadEmptyLog = true;
     };
+    /// A new group of an Alertmanager. An empty key stands for a start or reload, which drops all groups.
+    struct GroupChange {
+        Time at = zeroTime;
+        std::string key;
+    };
     struct MemberHistory {
         std::deque<RecordChange> log, silences;
+        std::deque<GroupChange> groups;
         std::deque<NodeStart> starts;
         /// True if the node has had notification log entries since its disk was last wiped, so the disk may still hold
         /// entries.
@@ -72,12 +78,14 @@ private:
     };
 
     void addLogEntry(const Event& event);
+    void addGroup(const Event& event);
     void addSilence(const Event& event);
     void addGossipSend(const Event& event);
     /// Returns the latest change of each silence or notification log entry in `changes`, newest first. Considers only
     /// the time from the last start of the Alertmanager `member` until `moment`.
     static std::vector<const RecordChange*> latestChanges(
         const MemberHistory& member, const std::deque<RecordChange>& changes, Time moment);
+    static bool usesGroupKey(const MemberHistory& member, const std::string& key, Time moment);
     static NodeStart lastStart(const MemberHistory& member, Time moment);
 
     std::map<std::string, MemberHistory> m_members;

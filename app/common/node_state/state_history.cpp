@@ -112,17 +112,19 @@ const lab::StepView* StateHistory::stepAt(const lab::GuideView& guide, Time mome
 
 TopologyState StateHistory::forStep(const lab::Snapshot& snapshot, const lab::GuideView& guide, int step) const
 {
-    return forStep(snapshot, guide, step, Viewer::Window);
+    auto out = forStep(snapshot, guide, step, Viewer::Window);
+    if (step >= 0 && step < std::ssize(guide.steps) && !guide.steps[std::size_t(step)].moment)
+        out.highlightedNodes = guide.steps[std::size_t(step)].highlightedNodes; // otherwise they belong to the moment
+    return out;
 }
 
-TopologyState StateHistory::forMoment(const lab::DecidingMoment& moment, lab::GuideView guide) const
+TopologyState StateHistory::forPassedStep(lab::Snapshot snapshot, lab::GuideView guide, int step) const
 {
-    auto snapshot = *moment.snapshot;
     snapshot.hasHiddenFaults = guide.awaitsDiagnosis();
     snapshot.guide = std::move(guide);
-    snapshot.guide.currentStep = moment.step + 1; // as when the step had just passed
-    auto out = forStep(snapshot, snapshot.guide, moment.step);
-    out.highlightedNodes = moment.highlightedNodes;
+    snapshot.guide.currentStep = step + 1; // as when the step had just passed
+    auto out = forStep(snapshot, snapshot.guide, step);
+    out.highlightedNodes = snapshot.guide.steps.at(std::size_t(step)).highlightedNodes;
     return out;
 }
 

@@ -44,7 +44,13 @@ public:
     TopologyState forStep(const lab::Snapshot& snapshot, const lab::GuideView& guide, int step) const;
 
     /// Returns the state at the deciding moment of a step of `guide`.
-    TopologyState forMoment(const lab::DecidingMoment& moment, lab::GuideView guide) const;
+    TopologyState forMoment(const lab::DecidingMoment& moment, const lab::GuideView& guide) const
+    {
+        return forPassedStep(*moment.snapshot, guide, moment.step);
+    }
+    /// Returns the state at the time of an earlier `snapshot`, as the zero-based `step` showed it when it had just
+    /// passed.
+    TopologyState forPassedStep(lab::Snapshot snapshot, lab::GuideView guide, int step) const;
 
     /// Like forStep(), but with all that the cards of a demo need, also if the lab's picture leaves it out.
     /// The phones also count what has arrived in earlier steps after `seenUntil`.

@@ -94,7 +94,7 @@ QString StateText::logHeading() { return tr("Notification log"); }
 
 QString StateText::groupKeysHeading(const StoredRecords& log)
 {
-    return log.otherCount > 1 ? tr("Last 2 keys · bold: written here") : tr("Group keys · bold: written here");
+    return log.otherCount > 1 ? tr("Last 2 keys · bold: used here") : tr("Group keys · bold: used here");
 }
 
 QString StateText::copiesHeading(const NodeCardState& card)

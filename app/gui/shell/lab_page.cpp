@@ -46,6 +46,7 @@
 #include "gui/workspace/runs/worlds.h"
 #include "lab/pilot/rehearsal.h"
 #include "lab/prepared_run.h"
+#include "lab/words/event_captions.h"
 #include "share/link_lab.h"
 
 #include <QSettings>
@@ -124,11 +125,12 @@ void LabPage::buildLayout()
     connect(rewind(), &RewindController::moved, caption, [this, caption] { caption->setLive(rewind()->isLive()); });
     connect(caption, &CaptionStrip::presentRequested, m_momentHold, &MomentHold::release);
     connect(m_momentHold, &MomentHold::changed, caption,
-        [this, caption](const std::shared_ptr<const lab::DecidingMoment>& moment) {
-            const Time time = moment ? moment->snapshot->now : zeroTime;
-            rewind()->holdMoment(moment);
-            m_story->setHeldTime(time);
-            caption->setHeldTime(time);
+        [this, caption](
+            const std::shared_ptr<const lab::DecidingMoment>& moment, const std::shared_ptr<const TrialPicture>& copy) {
+            rewind()->hold(moment, copy);
+            m_story->setHeldTime(moment ? moment->outcome->now : zeroTime);
+            m_story->showCopy(copy.get());
+            caption->setBanner(moment ? lab::describeMoment(*moment) : copy ? copy->banner : std::string());
         });
     connect(caption, &CaptionStrip::pauseAnnounced, m_announcer, &Announcer::announce);
     connect(caption, &CaptionStrip::focusedButtonRemoved, m_run, &RunPanes::focusCanvas);

@@ -121,7 +121,7 @@ void Judge::reset()
 
 void Judge::restartDeadline(const Evidence& evidence)
 {
-    const bool awaitsState = evidence.exercise().gradingRules == GradingRules::Current &&
+    const bool awaitsState = evidence.exercise().gradingRules >= GradingRules::Release15 &&
         !m_check->predicate->asOccurrence() && !m_check->guard && m_check->round.empty();
     if (m_check->temporal.kind != Temporal::Kind::Eventually || (m_check->temporal.to < Temporal::studentWindowMin && !awaitsState))
         return;
@@ -233,6 +233,12 @@ void Judge::update(const Anchor& anchor, EventId seenSince, Evidence& evidence)
         m_running = false;
 }
 
+void Judge::setSupportingEvent(const Event* event)
+{
+    if (event && (!m_supportingEvent || m_supportingEvent->id != event->id))
+        m_supportingEvent = *event;
+}
+
 void Judge::leaveUntold()
 {
     decide(ExerciseVerdict::Unknown, Duration::zero(), true);
@@ -247,6 +253,7 @@ void Judge::once(const Now& now)
     const auto found = m_check->predicate->evaluate(now.scope, now.evidence);
     if (found.truth == Truth::True) {
         decide(ExerciseVerdict::Pass, found.at - now.anchor.at, true);
+        setSupportingEvent(found.event);
     } else if (question && found.truth == Truth::False) {
         // A wrong answer fails until a better one comes.
         if (found.at > m_lastAnswerAt)
@@ -283,10 +290,10 @@ void Judge::eventually(const Now& now)
     m_facts.insert(found.templateValues.begin(), found.templateValues.end());
     if (found.truth == Truth::True) { // otherwise found.at is zeroTime, and the subtraction would overflow
         const auto when = found.at - now.anchor.at;
-        if (when <= latest)
-            decide(ExerciseVerdict::Pass, when, true);
-        else
-            failUnless(now, when - latest, now.since);
+        if (when > latest)
+            return failUnless(now, when - latest, now.since);
+        decide(ExerciseVerdict::Pass, when, true);
+        setSupportingEvent(found.event);
     } else if (now.since > latest + now.late + now.evidence.delay()) {
         decide(ExerciseVerdict::Fail, now.since, true);
     }
@@ -343,6 +350,7 @@ void Judge::count(const Now& now)
     const bool over = now.since > std::max(to, m_peersDecidedAt - now.anchor.at) + now.late;
     int inside = 0, early = 0;
     Time first = zeroTime, last = zeroTime;
+    const Event* lastCounted = nullptr;
     std::optional<Duration> missed; ///< the window, by the one that missed it: how far from the anchor it came
     for (const auto* event : events) {
         const auto when = event->at - now.anchor.at;
@@ -353,6 +361,7 @@ void Judge::count(const Now& now)
             continue;
         ++(when < from ? early : inside);
         last = event->at;
+        lastCounted = event;
         if (first == zeroTime) {
             first = event->at;
             m_facts["from"] = event->fieldText("from");
@@ -377,6 +386,10 @@ void Judge::count(const Now& now)
     }
     if (time.apartMax > Duration::zero() && inside >= std::max(2, time.min) && !isApart(now, last - first))
         return;
+    if (lastCounted && inside >= time.min) {
+        const auto* decision = time.max == 1 ? findPeerDeduplication(*lastCounted, now.evidence) : nullptr;
+        setSupportingEvent(decision ? decision : lastCounted);
+    }
     const auto found = first == zeroTime ? now.since : first - now.anchor.at;
     if (over && inside == 0 && time.min == 0)
         decideSilence(now, found);

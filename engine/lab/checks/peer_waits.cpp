@@ -25,4 +25,14 @@ std::map<std::string, Time> findPeerDeadlines(const std::vector<const Event*>& n
     return out;
 }
 
+const Event* findPeerDeduplication(const Event& notification, const Evidence& evidence)
+{
+    if (notification.kind != kind::notificationReceived)
+        return nullptr;
+    return evidence.events().first(kind::decision, notification.id, [&](const Event& decision) {
+        return decision.reason == reason::deduplicated && decision.node != notification.fieldText("from") &&
+            decision.fieldText("group") == notification.fieldText("group");
+    });
+}
+
 } // namespace halab::lab

@@ -171,10 +171,13 @@ void SceneWriter::addPremise(Scene& question, const StepView& view, std::vector<
 /// Lets a picture show the deciding moment that its scene is about, unless the audience has already seen a later one.
 void SceneWriter::chooseMoment(Scene& scene, const GuideView& guide) const
 {
-    const auto& view = guide.steps.at(std::size_t(scene.step));
-    const bool asksAboutPreviousStep = view.kind.onlyAsksQuestions && !view.kind.isPrediction && scene.step > 0;
-    const auto& moment =
-        !view.moment && asksAboutPreviousStep ? guide.steps[std::size_t(scene.step - 1)].moment : view.moment;
+    auto step = std::size_t(scene.step);
+    const auto asksAboutPreviousStep = [](const StepView& view) {
+        return !view.moment && view.kind.onlyAsksQuestions && !view.kind.isPrediction;
+    };
+    while (step > 0 && asksAboutPreviousStep(guide.steps.at(step)))
+        --step;
+    const auto& moment = guide.steps.at(step).moment;
     if (moment && moment->snapshot->now >= m_shownUntil && scene.subject == SceneSubject::Picture)
         scene.moment = moment;
 }

@@ -1,81 +1,154 @@
 #include "lab/live/deciding_moments.h"
 
 #include "exercise/predicate.h"
-#include "exercise/vocabulary.h"
 #include "host/vocabulary.h"
+#include "lab/runner/runner.h"
 
+#include <algorithm>
 #include <utility>
 
 namespace halab::lab {
 
-DecidingMoments::DecidingMoments(const Evidence& evidence)
-    : m_evidence(evidence)
-    , m_steps(evidence.exercise().steps.size())
+namespace {
+
+/// Returns true if `check` observes the cluster or a copy of it, and not an answer or the window.
+bool observesCluster(const Check& check)
+{
+    return check.predicate->questions().empty() && (!check.skipHeadless || check.predicate->asOccurrence());
+}
+
+/// Returns true if `check` waits for something to happen, and not for something to stay as it is.
+bool awaitsChange(const Check& check)
+{
+    const auto& time = check.temporal;
+    return !check.guard && time.kind != Temporal::Kind::Never && time.kind != Temporal::Kind::Always &&
+        (time.kind != Temporal::Kind::Count || time.min > 0);
+}
+
+/// Returns the most points that a check of `step` gives for a change in the cluster. The takeaway is about such checks,
+/// while the others prepare or tidy up.
+int findMainPoints(const Step& step)
+{
+    int out = 0;
+    for (const auto& check : step.checks)
+        if (observesCluster(check) && awaitsChange(check))
+            out = std::max(out, check.points);
+    return out;
+}
+
+/// Returns the node that acts in `event`.
+std::string actingNodeOf(const Event& event)
+{
+    return event.kind == kind::notificationReceived ? event.fieldText("from") : event.node;
+}
+
+} // namespace
+
+DecidingMoments::DecidingMoments(const Runner& runner, const Evidence& evidence)
+    : m_runner(runner)
+    , m_evidence(evidence)
+    , m_progress(evidence.exercise().steps.size())
+    , m_passedSteps(m_progress.size())
 {
 }
 
-void DecidingMoments::onEvent(const Event& event, int currentStep)
+void DecidingMoments::onEvent(const Event& event)
 {
-    if (currentStep < 0)
+    const auto* step = m_runner.step();
+    if (!step)
         return;
-    const auto& step = m_evidence.exercise().steps[std::size_t(currentStep)];
-    auto& progress = m_steps[std::size_t(currentStep)];
-    if (step.anchor && fits(event, *step.anchor, m_evidence)) {
-        progress.awaitsEvent = true;
-        progress.anchorNode = event.node;
+    auto& progress = m_progress[std::size_t(m_runner.currentStep())];
+    if (step->anchor && fits(event, *step->anchor, m_evidence))
+        progress.awaitsChosenEvent = true;
+    if (step->moment.on && fits(event, *step->moment.on, m_evidence) &&
+        std::exchange(progress.awaitsChosenEvent, false)) {
+        progress.chosenByLab = {.event = event};
+        progress.chosenDueAt = event.at + step->moment.after;
     }
-    if (step.moment.on && fits(event, *step.moment.on, m_evidence) && std::exchange(progress.awaitsEvent, false))
-        progress.chosenByLab = {.dueAt = event.at + step.moment.after};
-    if (event.kind == kind::checkChanged && event.fieldText("step") == step.id &&
-        event.fieldText("verdict") == verdictName(ExerciseVerdict::Pass)) {
-        const auto* check = m_evidence.exercise().check(event.fieldText("check"));
-        if (check && check->predicate->questions().empty())
-            progress.lastCheck.dueAt = event.at;
-    }
-    if (event.kind != kind::stepPassed)
-        return;
-    progress.hasJustPassed = true;
-    const bool asksAboutOwnPicture =
-        !step.kind.onlyAsksQuestions || step.picture || step.evidence || !step.charts.empty();
-    if (!progress.lastCheck.snapshot && asksAboutOwnPicture && !step.kind.isPrediction)
-        progress.lastCheck.dueAt = event.at;
+    progress.hasJustPassed = progress.hasJustPassed || event.kind == kind::stepPassed;
 }
 
-void DecidingMoments::capture(const std::function<Snapshot()>& takeSnapshot)
+void DecidingMoments::capture(const SnapshotSource& takeSnapshot)
 {
-    const Time now = m_evidence.now();
-    for (std::size_t i = 0; i < m_steps.size(); ++i) {
-        for (auto* candidate : {&m_steps[i].lastCheck, &m_steps[i].chosenByLab})
-            if (candidate->dueAt <= now)
-                *candidate = {.snapshot = std::make_shared<const Snapshot>(takeSnapshot())};
-        if (m_steps[i].hasJustPassed)
-            finishStep(i);
+    SnapshotPtr present;
+    const auto shareSnapshot = [&] { return present ? present : present = takeSnapshot(); };
+    for (std::size_t i = 0; i < m_progress.size(); ++i) {
+        if (m_passedSteps[i])
+            continue;
+        auto& progress = m_progress[i];
+        followChecks(i, shareSnapshot);
+        if (progress.chosenDueAt <= m_evidence.now()) {
+            progress.chosenByLab.snapshot = shareSnapshot();
+            progress.chosenDueAt = Time::max();
+        }
+        if (progress.hasJustPassed)
+            m_passedSteps[i] = finishStep(i);
     }
 }
 
-void DecidingMoments::finishStep(std::size_t index)
+void DecidingMoments::followChecks(std::size_t index, const SnapshotSource& takeSnapshot)
+{
+    auto& progress = m_progress[index];
+    const Event* latest = nullptr;
+    Time lastPassWithoutEvent = zeroTime;
+    std::size_t passedCount = 0;
+    for (const auto& judge : m_runner.judgesOf(index)) {
+        const bool hasPassed = judge.verdict() == ExerciseVerdict::Pass;
+        if ((!hasPassed && !judge.isRightSoFar()) || !observesCluster(judge.check()))
+            continue;
+        passedCount += std::size_t(hasPassed);
+        if (!awaitsChange(judge.check()) || judge.check().points < findMainPoints(m_evidence.exercise().steps[index]))
+            continue;
+        const auto* event = judge.supportingEvent();
+        const Time passedAt = judge.anchor().at + judge.elapsed();
+        if (event && (!latest || event->id > latest->id))
+            latest = event;
+        if (!event || passedAt > event->at + DecidingMoment::captureDelayMax)
+            lastPassWithoutEvent = std::max(lastPassWithoutEvent, passedAt);
+    }
+    if (std::exchange(progress.passedCount, passedCount) < passedCount)
+        progress.outcome = takeSnapshot();
+    if (!latest || lastPassWithoutEvent > latest->at + DecidingMoment::captureDelayMax) {
+        progress.ofChecks = {}; // what has decided the step is no event, such as the result of a query
+    } else if (latest->id != progress.ofChecks.event.id) {
+        const bool isPresent =
+            latest->kind != kind::drillEnded && m_evidence.now() - latest->at <= DecidingMoment::captureDelayMax;
+        progress.ofChecks = {.event = *latest, .snapshot = isPresent ? takeSnapshot() : nullptr};
+    }
+}
+
+DecidingMoments::PassedStep DecidingMoments::finishStep(std::size_t index)
 {
     const auto& step = m_evidence.exercise().steps[index];
-    const auto progress = std::exchange(m_steps[index], {});
-    DecidingMoment moment{
-        .snapshot = progress.chosenByLab.snapshot ? progress.chosenByLab.snapshot : progress.lastCheck.snapshot,
-        .step = int(index)};
+    const auto progress = std::exchange(m_progress[index], {});
+    const auto& [event, snapshot] = progress.chosenByLab.snapshot ? progress.chosenByLab : progress.ofChecks;
+    PassedStep out;
+    if (snapshot) {
+        const bool hasLaterOutcome = progress.outcome && progress.outcome->now > snapshot->now;
+        out.moment = std::make_shared<const DecidingMoment>(DecidingMoment{.snapshot = snapshot,
+            .step = int(index),
+            .event = event,
+            .outcome = hasLaterOutcome ? progress.outcome : snapshot});
+    }
     for (const auto& name : step.moment.highlight)
         if (const auto node = resolveName(name, m_evidence))
-            moment.highlightedNodes.insert(*node);
-    if (step.moment.highlight.empty() && m_evidence.exercise().node(progress.anchorNode))
-        moment.highlightedNodes.insert(progress.anchorNode);
-    if (moment.snapshot)
-        m_steps[index].moment = std::make_shared<const DecidingMoment>(std::move(moment));
-    else if (index > 0 && !step.kind.isPrediction)
-        m_steps[index].moment = m_steps[index - 1].moment;
+            out.highlightedNodes.insert(*node);
+    if (snapshot && step.moment.highlight.empty() && m_evidence.exercise().node(actingNodeOf(event)))
+        out.highlightedNodes.insert(actingNodeOf(event));
+    out.isJudgedOnCopy = event.kind == kind::drillEnded;
+    return out;
 }
 
 void DecidingMoments::fillGuideView(GuideView& guide) const
 {
-    for (std::size_t i = 0; i < guide.steps.size() && i < m_steps.size(); ++i)
-        if (guide.steps[i].state == StepState::Passed)
-            guide.steps[i].moment = m_steps[i].moment;
+    for (std::size_t i = 0; i < guide.steps.size() && i < m_passedSteps.size(); ++i) {
+        auto& step = guide.steps[i];
+        if (step.state != StepState::Passed || !m_passedSteps[i])
+            continue;
+        step.moment = m_passedSteps[i]->moment;
+        step.highlightedNodes = m_passedSteps[i]->highlightedNodes;
+        step.isJudgedOnCopy = m_passedSteps[i]->isJudgedOnCopy;
+    }
 }
 
 } // namespace halab::lab

@@ -189,7 +189,7 @@ LabSession::LabSession(SessionOptions options, Exercise exercise, std::unique_pt
             pauseForScene();
     });
     m_fired = std::make_unique<PostedAlerts>(*this, m_student->clock(), m_fleet.get());
-    m_moments = std::make_unique<DecidingMoments>(static_cast<Evidence&>(*this));
+    m_moments = std::make_unique<DecidingMoments>(*m_runner, static_cast<Evidence&>(*this));
     m_stops = std::make_unique<StopPoints>(m_exercise, *m_runner, static_cast<Evidence&>(*this));
     m_stops->setLabPauses(m_options.labPauses);
 }
@@ -267,7 +267,7 @@ void LabSession::noteEvent(const Event& event)
         return m_runner->noteSecret(event);
     m_runner->noteNarration(event);
     m_stops->onEvent(event);
-    m_moments->onEvent(event, m_runner->currentStep());
+    m_moments->onEvent(event);
     if (canStop() && m_stops->shouldPauseAt(event))
         m_world->setSpeed(0);
     if (m_demo && m_demo->onEvent(event, m_autopilot->isActing()))
@@ -358,8 +358,11 @@ void LabSession::judge()
     m_moments->capture([this] {
         auto picture = m_view->snapshot();
         picture.runtime = m_options.runtime;
-        session_detail::markWrongPorts(picture, m_runner->view());
-        return picture;
+        m_isShown = true;
+        picture.guide = m_runner->view();
+        m_isShown = false;
+        session_detail::markWrongPorts(picture, picture.guide);
+        return std::make_shared<const Snapshot>(std::move(picture));
     });
     if (m_runner->currentStep() != step && canStop() && m_stops->shouldPauseBeforeStep())
         m_world->setSpeed(0);

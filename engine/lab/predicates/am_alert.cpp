@@ -60,7 +60,7 @@ private:
             if (!equal)
                 return PredicateResult::unknown();
             if (*equal && !m_count.isSet())
-                return PredicateResult::yes(receivedAt(fingerprint, node, scope, evidence));
+                return sinceArrival(fingerprint, node, scope, evidence);
             count += *equal ? 1 : 0;
         }
         return m_count.isSet() ? m_count.evaluate(count, *response) : PredicateResult::no();
@@ -84,12 +84,12 @@ private:
         return equal;
     }
 
-    static Time receivedAt(
+    static PredicateResult sinceArrival(
         const std::string& fingerprint, const std::string& node, const EvidenceScope& scope, const Evidence& evidence)
     {
         const auto* received = evidence.events().first(kind::alertReceived, scope.since,
             [&](const Event& e) { return e.node == node && e.fieldText("fingerprint") == fingerprint; });
-        return received ? received->at : evidence.now();
+        return received ? PredicateResult::since(*received) : PredicateResult::yes(evidence.now());
     }
 
     std::map<std::string, std::string> m_match;

@@ -78,7 +78,8 @@ Time silenceStateSince(
 class AmSilencePredicate final : public PerNodePredicate {
 public:
     AmSilencePredicate(const yaml::Node& node, Reading& reading)
-        : PerNodePredicate({NodeKind::Alertmanager})
+        : PerNodePredicate({NodeKind::Alertmanager},
+              {kind::silenceCreated, kind::silenceUpdated, kind::silenceExpired, kind::silenceMerged})
     {
         MapReader fields(node, "an “am.silence” predicate", reading);
         readNodes(fields);

@@ -88,7 +88,8 @@ bool addressReaches(const std::string& address, const Url& destination, const Ev
 class ConfigPredicate final : public PerNodePredicate {
 public:
     ConfigPredicate(const yaml::Node& node, Reading& reading)
-        : PerNodePredicate(allNodeKinds())
+        : PerNodePredicate(allNodeKinds(),
+              {kind::configChanged, kind::flagsChanged, kind::configReloaded, kind::nodeStarted, kind::nodeReady})
     {
         MapReader fields(node, "a “config” predicate", reading);
         readNodes(fields);

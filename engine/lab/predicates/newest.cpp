@@ -35,8 +35,11 @@ public:
             [&](const Event& candidate) { return fits(candidate, m_selectorPattern, evidence); });
         const auto& superseding = evidence.events().of(m_supersedingKind);
         const bool isCurrent = event != nullptr && (superseding.empty() || superseding.back().id < event->id);
-        return isCurrent && fits(*event, m_expectedPattern, evidence) ? PredicateResult::yes(evidence.now())
-                                                                      : PredicateResult::no();
+        if (!isCurrent || !fits(*event, m_expectedPattern, evidence))
+            return PredicateResult::no();
+        auto out = PredicateResult::yes(evidence.now());
+        out.event = event;
+        return out;
     }
 
 private:

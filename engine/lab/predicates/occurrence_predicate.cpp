@@ -24,7 +24,7 @@ PredicateResult OccurrencePredicate::evaluate(const EvidenceScope& scope, Eviden
     if (events.empty())
         return PredicateResult::no();
     const auto& first = *events.front();
-    auto out = PredicateResult::yes(first.at);
+    auto out = PredicateResult::since(first);
     out.templateValues["from"] = first.kind == kind::decision ? first.node : first.fieldText("from");
     return out;
 }

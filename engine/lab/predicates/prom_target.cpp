@@ -45,7 +45,7 @@ private:
         const auto* event = evidence.events().first(eventKind, std::max<EventId>(scope.since, 1),
             [&](const Event& e) { return e.node == node && e.fieldText("instance") == *instance; });
         if (event && scope.since > 0)
-            return PredicateResult::yes(event->at);
+            return PredicateResult::since(*event);
         const auto* response = freshResponse(node, "/api/v1/targets", scope, evidence);
         if (!response)
             return PredicateResult::unknown();

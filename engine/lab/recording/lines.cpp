@@ -194,6 +194,7 @@ std::string formatHeader(const RecordedLab& lab)
     fields.flag("solve_counts", lab.solveCounts);
     fields.flag("reopens_checks", lab.reopensChecks);
     fields.flag("restarts_deadlines", lab.restartsDeadlines);
+    fields.flag("counts_from_last_attempt", lab.countsFromLastAttempt);
     return finishLine(out);
 }
 
@@ -348,6 +349,7 @@ Result<RecordedLab> readHeader(const json::Value& line)
         .solveCounts = fields.flag("solve_counts"),
         .reopensChecks = fields.flag("reopens_checks"),
         .restartsDeadlines = fields.flag("restarts_deadlines"),
+        .countsFromLastAttempt = fields.flag("counts_from_last_attempt"),
         .files = {}};
     const auto seed = parseExactInteger<std::uint64_t>(fields.text("seed"));
     const auto started = parseExactInteger<std::int64_t>(fields.text("started"));

@@ -36,6 +36,7 @@ struct RecordedLab {
     bool headless = false, solveCounts = false;
     bool reopensChecks = true; ///< False for release 1.1 and earlier; see GradingRules.
     bool restartsDeadlines = true; ///< False for release 1.4 and earlier.
+    bool countsFromLastAttempt = true; ///< False for release 1.5 and earlier.
     Time startedAt = zeroTime;
     std::map<std::string, std::string>
         files; ///< The lab's file contents, keyed by path relative to the lab folder: "lab.yaml", "../../conf/…".

@@ -11,6 +11,15 @@ namespace halab::lab {
 
 namespace {
 
+GradingRules gradingRulesOf(const RecordedLab& lab)
+{
+    if (lab.countsFromLastAttempt)
+        return GradingRules::Current;
+    if (lab.restartsDeadlines)
+        return GradingRules::Release15;
+    return lab.reopensChecks ? GradingRules::Release14 : GradingRules::Release11;
+}
+
 Duration parseDurationFact(const std::string* text)
 {
     std::int64_t out = 0;
@@ -49,9 +58,7 @@ Regrader::Regrader(const Recording& recording, Exercise exercise)
     , m_now(recording.lab.startedAt)
 {
     const auto& lab = recording.lab;
-    m_exercise.gradingRules = lab.restartsDeadlines ? GradingRules::Current
-        : lab.reopensChecks                         ? GradingRules::Release14
-                                                    : GradingRules::Release11;
+    m_exercise.gradingRules = gradingRulesOf(lab);
     const RunnerOptions options{
         .runtime = lab.runtime, .headless = lab.headless, .solveCounts = lab.solveCounts, .prepare = [this] {
             return replaySetup();

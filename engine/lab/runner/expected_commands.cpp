@@ -71,7 +71,37 @@ bool actionProducesEvent(const Action& action, const Event& event, const Evidenc
         (event.kind != kind::configChanged || event.fieldText("file") == action.command.file);
 }
 
+/// Returns the student's first command that takes `command` back, or nullptr.
+const Event* findUndoingCommand(const Event& command, const Evidence& evidence)
+{
+    const Event* out = nullptr;
+    for (const auto* eventKind : {kind::nodeStarted, kind::nodeStopping, kind::nodeKilled, kind::nodePaused,
+             kind::nodeResumed, kind::linkChanged, kind::fault}) {
+        const auto* found = evidence.events().first(eventKind, command.id + 1,
+            [&](const Event& event) { return undoesCommand(event, command) && event.fieldText("by") == "student"; });
+        if (found && (!out || found->id < out->id))
+            out = found;
+    }
+    return out;
+}
+
 } // namespace
+
+const Event* findRepeatedAnchor(const Step& step, EventId anchor, const Evidence& evidence)
+{
+    const auto* first = firstFit(*step.anchor, anchor, evidence);
+    const auto* undo = first && first->id == anchor ? findUndoingCommand(*first, evidence) : nullptr;
+    const auto* second = undo ? firstFit(*step.anchor, undo->id + 1, evidence) : nullptr;
+    if (!second || second->fieldText("by") != "student")
+        return nullptr;
+    const auto produces = [&evidence](const Event& event) {
+        return [&](const Action& action) { return actionProducesEvent(action, event, evidence); };
+    };
+    const auto firstAction = std::ranges::find_if(step.solve, produces(*first));
+    const bool isSolution =
+        firstAction != step.solve.end() && std::any_of(std::next(firstAction), step.solve.end(), produces(*second));
+    return isSolution ? nullptr : second;
+}
 
 bool isInSolution(const Step& step, EventId command, const Evidence& evidence)
 {

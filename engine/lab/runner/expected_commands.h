@@ -17,4 +17,8 @@ bool isAcceptedByStep(const Step& step, const Event& command, const Evidence& ev
 /// Returns true if `event` undoes `earlier`: the node runs again, the link is restored, or the silence has expired.
 bool undoesCommand(const Event& event, const Event& earlier);
 
+/// Returns the event with which the student has begun `step` again, after taking back the command `anchor` that had
+/// started its clock. Returns nullptr if there is none, or if the step's solution has both commands.
+const Event* findRepeatedAnchor(const Step& step, EventId anchor, const Evidence& evidence);
+
 } // namespace halab::lab

@@ -151,6 +151,7 @@ void Runner::begin(std::size_t index)
         progress.attempt.restart(StepAttempt::RestartCause::Untouched, progress.seenSince, progress.currentSince);
     else
         forgetEarlyFailure(progress);
+    progress.attempt.markReached();
 }
 
 void Runner::updateInvariants()

@@ -87,6 +87,8 @@ public:
     /// One of them cannot be judged, because this machine was too slow.
     bool isDoubtful() const;
     const Judge* judge(const std::string& checkId) const;
+    /// Returns the checks of the zero-based `step`.
+    const std::vector<Judge>& judgesOf(std::size_t step) const { return m_steps[step].attempt.judges(); }
     /// Returns the drill that a check of the current step is waiting for, or nullptr.
     const DrillWish* pendingDrill() const;
     int score() const;
@@ -128,6 +130,8 @@ private:
     void restart(std::size_t index, StepAttempt::RestartCause cause, const Event& event);
     void restartNow(Progress& progress, StepAttempt::RestartCause cause) const;
     void forgetStopTakenBack(std::size_t index);
+    void followRepeatedAnchor(std::size_t index);
+    bool mayFail(const Progress& progress) const;
     void forgetEarlyFailure(Progress& progress) const;
     void updateAttempt(Progress& progress);
     void applyStudentAction();

@@ -108,6 +108,7 @@ void Runner::updateAnchors()
         if (const auto* event = from ? firstFit(*pattern, *from, m_evidence) : nullptr)
             setAnchor(i, *event);
         forgetStopTakenBack(i);
+        followRepeatedAnchor(i);
         const bool isOpenGoal = m_steps[i].step->kind.isOpenEnded && static_cast<int>(i) >= m_current;
         if (!attempt.anchor().set || isOpenGoal)
             return; // later steps build on this one
@@ -178,18 +179,38 @@ void Runner::forgetStopTakenBack(std::size_t index)
         restart(index, StepAttempt::RestartCause::StopUndone, *start);
 }
 
+/// Begins a new attempt if the student has taken back the command that started the step's clock, and has given it
+/// again while a deadline still runs. Challenges have their own test button, and a goal follows every action anyway.
+void Runner::followRepeatedAnchor(std::size_t index)
+{
+    const auto& progress = m_steps[index];
+    const auto hasOpenDeadline = [](const Judge& judge) {
+        return judge.isRunning() && judge.check().temporal.kind != Temporal::Kind::Once;
+    };
+    if (m_exercise.gradingRules != GradingRules::Current || m_moves || progress.step->kind.isOpenEnded ||
+        progress.state == StepState::Skipped || progress.attempt.phase() != StepAttempt::Phase::Running ||
+        std::ranges::none_of(progress.attempt.judges(), hasOpenDeadline))
+        return;
+    if (const auto* event = findRepeatedAnchor(*progress.step, progress.attempt.anchor().event, m_evidence))
+        setAnchor(index, *event);
+}
+
+/// Returns false while a check's window must not expire: before the student has acted, and for a goal, which is tested
+/// until it holds.
+bool Runner::mayFail(const Progress& progress) const
+{
+    return !progress.step->kind.isOpenEnded && (!retriesAutomatically(*progress.step) || !isUntouched(progress));
+}
+
 void Runner::updateAttempt(Progress& progress)
 {
     auto& attempt = progress.attempt;
     // Checks that passed in an earlier trial did so with a different configuration.
     if (progress.state == StepState::Current && progress.rounds.update(progress.seenSince, m_evidence))
         attempt.restart(StepAttempt::RestartCause::NewTrial);
-    // A check's window must not expire before the student has acted. A goal is tested until it holds.
-    const bool mayFail =
-        !progress.step->kind.isOpenEnded && (!retriesAutomatically(*progress.step) || !isUntouched(progress));
     bool isInTime = true;
     for (auto& judge : attempt.judges())
-        isInTime = updateJudge(progress, judge, mayFail) && isInTime;
+        isInTime = updateJudge(progress, judge, mayFail(progress)) && isInTime;
     if (!isInTime)
         restartNow(progress, StepAttempt::RestartCause::Untouched);
     attempt.applyOutcome(outcomeOf(attempt.judges()), newest());

@@ -113,6 +113,7 @@ CheckView checkView(const Judge& judge, const PredictionOutcomes& truths, Eviden
     out.elapsed = judge.elapsed();
     out.windowFrom = check.temporal.from;
     out.windowTo = check.temporal.to;
+    out.tolerance = check.temporal.tolerance;
     out.running = judge.isRunning();
     out.deadlineExtension = judge.deadlineExtension();
     if (judge.isSettled())
@@ -203,6 +204,8 @@ StepView Runner::stepView(std::size_t index) const
         std::ranges::move(runner_view_detail::untracedCommands(*progress.step), std::back_inserter(out.commands));
     for (const auto& judge : progress.attempt.judges()) {
         out.checks.push_back(runner_view_detail::checkView(judge, m_truths, m_evidence));
+        out.checks.back().canExpire = !judge.isRunning() || mayFail(progress);
+        out.checks.back().isNewAttempt = progress.attempt.isRepeated();
         out.points += judge.check().points;
         out.checks.back().earned = earned(progress, judge);
         // A time breakdown explains the first notification. A check that expects duplicates is about the later ones.

@@ -84,6 +84,10 @@ void StepAttempt::restart(RestartCause cause, EventId event, Time at, const std:
 {
     const auto& rule = *std::ranges::find(restartRules, cause, &RestartRule::cause);
     m_cause = cause;
+    if (cause == RestartCause::Untouched)
+        m_clockStartCount = std::max(m_clockStartCount, 1);
+    else if (rule.clock == ClockAction::Start || cause == RestartCause::NewTrial)
+        ++m_clockStartCount;
     if (rule.clock == ClockAction::Start) {
         m_anchor = {.set = true, .event = event, .at = at};
         m_anchorNode = node;

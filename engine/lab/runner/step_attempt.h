@@ -62,6 +62,8 @@ public:
     /// Records that the step's button was pressed after the event `newest`. The next event that matches the step's
     /// `anchor` pattern then begins a new attempt, even if the current attempt could still pass.
     void markButtonPressed(EventId newest) { m_buttonPressEvent = newest + 1; }
+    /// Records that the guide has reached the step. The student has not seen the clock of any earlier attempt.
+    void markReached() { m_clockStartCount = int(m_anchor.set); }
     void clearButtonPressed() { m_buttonPressEvent = 0; }
 
     Phase phase() const { return m_phase; }
@@ -72,6 +74,8 @@ public:
     /// action.
     bool isRetried(EventId lastAction) const;
     int failureCount() const { return m_failureCount; } ///< Returns the number of failed attempts, including this one.
+    /// Returns true if the step's clock has run for an earlier attempt, too.
+    bool isRepeated() const { return m_clockStartCount > 1; }
     const Judge::Anchor& anchor() const { return m_anchor; }
     /// Returns the name of the node on which the latest anchor event occurred. An anchor event starts the step's timer.
     const std::string& anchorNode() const { return m_anchorNode; }
@@ -104,6 +108,7 @@ private:
     EventId m_lostAt = 0; ///< The newest trace event at the time when the attempt failed or became inconclusive.
     EventId m_buttonPressEvent = 0; ///< First event after the step's button was pressed, or 0.
     int m_failureCount = 0;
+    int m_clockStartCount = 0;
     std::vector<Judge> m_judges;
     std::map<std::string, std::vector<LatencyPart>> m_timeBreakdowns;
 };

@@ -1,6 +1,9 @@
 #include "lab/words/event_captions.h"
 
+#include "base/clock_text.h"
+#include "base/human_duration.h"
 #include "base/i18n.h"
+#include "exercise/snapshot.h"
 #include "exercise/vocabulary.h"
 #include "host/vocabulary.h"
 #include "lab/words/event_text.h"
@@ -73,6 +76,28 @@ std::string alertWithInstance(const Event& event)
     return instances.empty() || instances.size() > instancesBytesMax ? name : name + " (" + instances + ')';
 }
 
+/// Returns the caption of a notification that has both firing and resolved alerts.
+std::string describeMixedNotification(const Event& event)
+{
+    constexpr std::size_t alertsBytesMax = 100;
+    const auto firing = event.fieldText("firing_alerts"), resolved = event.fieldText("resolved_alerts");
+    if (firing.empty() || firing.size() + resolved.size() > alertsBytesMax)
+        return formatText(I18n::tr("%1 has notified %2 of several alerts: %3 firing and %4 resolved."),
+            {event.fieldText("from"), event.node, event.fieldText("firing"), event.fieldText("resolved")});
+    return formatText(I18n::tr("%1 has notified %2 that %3 is firing and %4 is resolved."),
+        {event.fieldText("from"), event.node, firing, resolved});
+}
+
+std::string wordCaption(const CaptionRule& rule, const Event& event)
+{
+    if (event.kind == kind::notificationReceived && event.fieldInteger("firing") > 0 &&
+        event.fieldInteger("resolved") > 0)
+        return describeMixedNotification(event);
+    if (!rule.sentence)
+        return describeEvent(event) + '.';
+    return formatText(I18n::tr(rule.sentence), {event.node, event.fieldText(rule.field), alertWithInstance(event)});
+}
+
 } // namespace
 
 std::optional<EventCaption> findEventCaption(const Event& event)
@@ -82,10 +107,23 @@ std::optional<EventCaption> findEventCaption(const Event& event)
     if (rule == captionRules.end() || joinsItself)
         return std::nullopt;
     const auto value = event.fieldText(rule->field), alert = alertWithInstance(event);
-    return EventCaption{.text = rule->sentence ? formatText(I18n::tr(rule->sentence), {event.node, value, alert})
-                                               : describeEvent(event) + '.',
+    return EventCaption{.text = wordCaption(*rule, event),
         .topic = std::to_string(rule - captionRules.begin()) + '\n' + (rule->isPerNode ? event.node : "") + '\n' +
-            value + '\n' + alert + '\n' + event.fieldText("instances")};
+            value + '\n' + alert + '\n' + event.fieldText("instances") + '\n' + event.fieldText("resolved_alerts")};
+}
+
+std::string describeMoment(const DecidingMoment& moment)
+{
+    const auto caption = findEventCaption(moment.event);
+    auto sentence = caption ? caption->text : describeEvent(moment.event);
+    if (!sentence.ends_with('.'))
+        sentence += '.';
+    const auto time = formatClock(moment.snapshot->now - moment.snapshot->startedAt);
+    const Duration delay = moment.snapshot->now - moment.event.at;
+    if (delay <= DecidingMoment::captureDelayMax)
+        return formatText(I18n::tr("You see the deciding moment, at %1: %2"), {time, sentence});
+    return formatText(I18n::tr("You see the deciding moment, at %1, %2 after this: %3"),
+        {time, formatHumanDuration(delay), sentence});
 }
 
 } // namespace halab::lab

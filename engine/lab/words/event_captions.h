@@ -19,4 +19,9 @@ struct EventCaption {
 /// Returns the caption of `event`, or std::nullopt if an audience need not know about it.
 std::optional<EventCaption> findEventCaption(const Event& event);
 
+struct DecidingMoment;
+
+/// Returns the banner above a held picture, which names the moment's event.
+std::string describeMoment(const DecidingMoment& moment);
+
 } // namespace halab::lab

@@ -131,6 +131,9 @@ std::string placeholderValue(const Event& event, std::string_view name)
     if (name == "group_span")
         return formatHumanDuration(std::chrono::round<Duration>(std::chrono::duration<double>(
             std::max(event.fieldNumber("group_wait"), event.fieldNumber("start_delay")))));
+    if (name == "instances" && event.field("resolved_alerts"))
+        return formatText(I18n::tr("firing: %1; resolved: %2", "the alerts of a notification"),
+            {event.fieldText("firing_alerts"), event.fieldText("resolved_alerts")});
     if (name == "host")
         return hostOf(event.fieldText("instance"));
     if (name == "reload_result")

@@ -62,18 +62,45 @@ private Q_SLOTS:
         QCOMPARE(view.snapshot()->now, held);
         QCOMPARE(countHolders(), 1U);
         QVERIFY(view.state().highlightedNodes.contains("balancer"));
-        QVERIFY(lab.page().findChild<StepStoryPanel*>()->view()->shownUntil() <= held);
-        QVERIFY(lab.page().findChild<CaptionStrip*>()->sentence().contains("deciding moment"));
+        QVERIFY(lab.page().findChild<StepStoryPanel*>()->view()->shownUntil() <= passed);
+        const auto* banner = lab.page().findChild<CaptionStrip*>();
+        QVERIFY2(banner->sentence().contains(QRegularExpression("deciding moment, at .*: alertmanager-. has notified")),
+            qPrintable(banner->sentence()));
         lab.pictures("moment-held");
 
         student.click(student.find("showPresent"));
         QVERIFY(view.snapshot()->now > passed + 5min && view.state().highlightedNodes.empty());
         QCOMPARE(countHolders(), 2U);
 
-        QVERIFY(solveNextStep(student)); // a question about the same moment
-        QCOMPARE(view.snapshot()->now, held);
+        QVERIFY(solveNextStep(student)); // a question rests on no event
+        QVERIFY(!student.find("showPresent") && view.snapshot()->now > passed + 5min);
+
+        QVERIFY(solveNextStep(student));
+        QVERIFY(student.find("showPresent"));
+        const Time heldAgain = view.snapshot()->now;
         lab.window().controller().perform({.fault = "stop", .node = "webhook", .otherNode = {}});
-        QVERIFY(student.waitFor([&] { return view.snapshot()->now > held; }));
+        QVERIFY(student.waitFor([&] { return view.snapshot()->now > heldAgain; }));
+    }
+
+    static void stepThatIsJudgedOnCopyShowsTheCopy()
+    {
+        test::LabWindow lab({1366, 768});
+        test::Student student(lab.window());
+        lab.open("split-brain");
+        while (student.snapshot()->guide.currentStep >= 0)
+            QVERIFY2(solveNextStep(student), student.story());
+        lab.page().guide()->reviewStep(int(student.snapshot()->guide.steps.size()) - 1);
+        const auto& view = *lab.page().topology();
+        const auto showsCopy = [&] { return !view.cardRect("alertmanager-3").isNull(); };
+        QVERIFY(student.waitFor(showsCopy));
+        QCOMPARE(view.state().cards.at("webhook").phone->firingCount, 3);
+        QVERIFY(lab.page().findChild<CaptionStrip*>()->sentence().contains("copy of your cluster, in the trial “All"));
+        const auto stories = lab.page().findChild<StepStoryPanel*>()->findChildren<StepStoryView*>();
+        QVERIFY(stories.size() == 2 && !stories.first()->isVisible() && !view.offersWhy());
+        QCOMPARE(stories.last()->shownUntil(), view.snapshot()->now);
+        lab.pictures("moment-of-copy");
+        student.click(student.find("showPresent"));
+        QVERIFY(!showsCopy());
     }
 
     void eachFinishedStepIsHeld_data()
@@ -97,6 +124,7 @@ private Q_SLOTS:
             lab::SnapshotPtr snapshot;
             TopologyState state;
             QString lanes;
+            Time decidedAt;
         };
         std::map<int, HeldPicture> heldPictures; // by step
         while (student.snapshot()->guide.currentStep >= 0) {
@@ -106,7 +134,7 @@ private Q_SLOTS:
             if (!step.moment || step.moves)
                 continue;
             QCOMPARE(view.snapshot(), step.moment->snapshot);
-            heldPictures[int(index)] = {view.snapshot(), view.state(), describeLanes()};
+            heldPictures[int(index)] = {view.snapshot(), view.state(), describeLanes(), step.moment->outcome->now};
             lab.picture(QString("moment-%1-%2").arg(name).arg(index + 1));
         }
         // One wait serves all steps. picture_truth does the same for every lab, without a window.
@@ -120,7 +148,7 @@ private Q_SLOTS:
                     shown.highlightedNodes == held.highlightedNodes,
                 qPrintable(QString("step %1").arg(index + 1)));
             QCOMPARE(describeLanes(), picture.lanes);
-            QVERIFY(lab.page().findChild<StepStoryPanel*>()->view()->shownUntil() <= picture.snapshot->now);
+            QVERIFY(lab.page().findChild<StepStoryPanel*>()->view()->shownUntil() <= picture.decidedAt);
         }
     }
 };

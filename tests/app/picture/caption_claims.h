@@ -138,6 +138,23 @@ private:
         const auto list = ask(receiver, "/api/notifications");
         return list.size() == 0 ? std::string() : list.at(list.size() - 1)["status"].text();
     }
+    /// Returns true if the last notification gives each instance the status that `sentence` gives it.
+    bool hasStatusesOfLastNotification(const QString& sentence)
+    {
+        static const QRegularExpression statement(R"(\(([^)]*)\) is (firing|resolved))");
+        const auto list = ask(sentence.section(u' ', 0, 0).toStdString(), "/api/notifications");
+        for (const auto& match : statement.globalMatch(sentence)) {
+            for (const auto& instance : match.captured(1).split(", ")) {
+                const auto hasStatus = [&](const json::Value& alert) {
+                    return alert["labels"]["instance"].text() == instance.toStdString() &&
+                        alert["status"].text() == match.captured(2).toStdString();
+                };
+                if (list.size() == 0 || count(list.at(list.size() - 1)["alerts"], hasStatus) == 0)
+                    return false;
+            }
+        }
+        return true;
+    }
     std::size_t memberCount(const std::string& node) { return ask(node, "/api/v2/status")["cluster"]["peers"].size(); }
 
     /// Returns the latest event of this kind on `node`, or nullptr. An empty `node` stands for any.
@@ -183,6 +200,12 @@ private:
             claimEvent("^The flag is saved", kind::flagsChanged),
             claimEvent("^(\\S+) has received an alert from prometheus-1", kind::alertReceived, "from", "prometheus-1"),
             claimEvent("^(\\S+) has received an alert from prometheus-2", kind::alertReceived, "from", "prometheus-2"),
+            {"^(\\S+) received the alert",
+                [this](Name node) {
+                    const auto* newest = findLatest(kind::alertReceived);
+                    const auto* own = findLatest(kind::alertReceived, node);
+                    return own && own->fieldText("fingerprint") == newest->fieldText("fingerprint");
+                }},
             claimEvent("because this number was too small", kind::alertFiring, "alertname", "ClusterTooSmall"),
             {"^The budget forbids this eviction",
                 [this](Name) {
@@ -260,7 +283,10 @@ private:
             {"is pending on (\\S+)\\.$", [this](Name node) { return hasAlert(node, "pending"); }},
             {"is firing on (\\S+)\\.$", [this](Name node) { return hasAlert(node, "firing"); }},
             {"has notified (\\S+) that .+ is firing", [this](Name node) { return lastStatusAt(node) == "firing"; }},
-            {"has notified (\\S+) that .+ is resolved", [this](Name node) { return lastStatusAt(node) == "resolved"; }},
+            {"has notified (\\S+) that (?!.* is firing).+ is resolved",
+                [this](Name node) { return lastStatusAt(node) == "resolved"; }},
+            {"has notified (\\S+ that .+)",
+                [this](Name sentence) { return hasStatusesOfLastNotification(QString::fromStdString(sentence)); }},
             {"^(\\S+) does not repeat the notification", [this](Name node) { return isUp(node); }},
             {"^A silence has kept (\\S+) from", [this](Name node) { return hasSilence(node, "active"); }},
             {"^(\\S+) has received a silence by gossip", [this](Name node) { return hasSilence(node, "active"); }},

@@ -147,7 +147,7 @@ class PictureTruthTest : public QObject {
         {"silence-sync", "^alertmanager-2 to alertmanager-1: silence for InstanceDown"},
         {"silence-sync", "^alertmanager-1 to alertmanager-2: end of the silence for InstanceDown"},
         {"name-each-other", "^alertmanager-3 to alertmanager-1: 3 joins failed"},
-        {"half-a-reload", "^alertmanager-2: .*keys · bold: written here: .*job=.*\\{alertname=.AppDown.\\}"},
+        {"half-a-reload", "^alertmanager-2: .*keys · bold: used here: .*job=.*\\{alertname=.AppDown.\\}"},
         {"lost-silences", "^alertmanager-1: .*1 in memory, 0 in the snapshot on disk"},
         {"lost-silences", "^alertmanager-2: .*0 in memory, 1 in the snapshot on disk"},
         {"lost-silences", "^alertmanager-1: .*1 lost: 0 in memory, 0 in the snapshot on disk"},
@@ -316,9 +316,7 @@ private Q_SLOTS:
             trace.unsubscribe(subscription);
             const auto guide = session.snapshot().guide;
             for (std::size_t i = 0; i < guide.steps.size(); ++i)
-                QVERIFY2(heldTexts.contains(i) || onlyAsksQuestions(guide.steps[i]) ||
-                        guide.steps[i].state != lab::StepState::Passed,
-                    guide.steps[i].id.c_str());
+                QCOMPARE(heldTexts.contains(i), guide.steps[i].moment != nullptr);
             for (const auto& [step, texts] : heldTexts)
                 QCOMPARE(heldTextsOf(picture.history, guide, step), texts);
         };

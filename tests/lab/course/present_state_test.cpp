@@ -139,13 +139,15 @@ private Q_SLOTS:
             QCOMPARE(link.deadEnd, std::string());
     }
 
-    static void momentOfDiagnosisShowsTheHiddenFault()
+    static void hiddenFaultAppearsAfterTheDiagnosis()
     {
         const lt::StudentRun run(lt::courseLabOptions("tcp-is-not-enough"));
         QVERIFY(lt::advanceToStep(*run, "repair"));
-        const auto steps = run->snapshot().guide.steps;
+        const auto present = run->snapshot();
+        const auto& steps = present.guide.steps;
         QVERIFY(std::ranges::none_of(steps.at(1).moment->snapshot->links, &halab::lab::LinkView::degraded));
-        QVERIFY(std::ranges::any_of(steps.at(2).moment->snapshot->links, &halab::lab::LinkView::degraded));
+        QVERIFY(!steps.at(2).moment && steps.at(2).highlightedNodes.contains("kubernetes"));
+        QVERIFY(std::ranges::any_of(present.links, &halab::lab::LinkView::degraded));
     }
 
     static void doesNotAdviseUndoOfUntestedMove()

@@ -28,6 +28,16 @@ bool hasMeaningfulElapsedTime(const lab::CheckView& check)
     return check.elapsed >= elapsedMin && !check.mustHoldThroughout && check.windowTo > Duration::zero();
 }
 
+/// Returns a sentence and a space that say why a countdown has started again, or an empty string if it has not.
+QString countdownReason(const lab::CheckView& check)
+{
+    constexpr std::chrono::milliseconds noticeableExtension{500}; // one command can cause several events
+    if (check.isNewAttempt)
+        return CheckRow::tr("Counted from your last attempt.") + u' ';
+    return check.deadlineExtension >= noticeableExtension ? CheckRow::tr("Counted from your last action.") + u' '
+                                                          : QString();
+}
+
 /// Describes a check's timing, such as "after 7.6 s" or "Result in 4 s." May return an empty string.
 QString checkTimeSentence(const lab::CheckView& check)
 {
@@ -42,7 +52,7 @@ QString checkTimeSentence(const lab::CheckView& check)
         return {};
     const auto text =
         check.remaining > Duration::zero() ? CheckRow::tr("Result in %1 s.") : CheckRow::tr("At most %1 s more.");
-    return text.arg(std::ceil(seconds(check.timeLeft())));
+    return countdownReason(check) + text.arg(std::ceil(seconds(check.timeLeft())));
 }
 
 /// Returns the text below the check's title: its message, or else a sentence about its timing. A countdown beside a

@@ -2,6 +2,7 @@
 
 #include "common/lab_time.h"
 #include "common/node_state/state_history.h"
+#include "common/node_state/trial_picture.h"
 #include "gui/kit/theme/theme.h"
 #include "gui/kit/widgets/text/elided_label.h"
 
@@ -101,6 +102,21 @@ void StepStoryPanel::setHeldTime(Time time)
     refresh();
 }
 
+void StepStoryPanel::showCopy(const TrialPicture* copy)
+{
+    delete std::exchange(m_copyView, nullptr);
+    m_copyReader.clear();
+    m_view->setVisible(copy == nullptr);
+    if (copy) {
+        for (const auto& event : *copy->events)
+            m_copyReader.onEvent(event);
+        m_copyView = new StepStoryView(m_copyReader, this);
+        static_cast<QVBoxLayout*>(layout())->addWidget(m_copyView, 1);
+        m_copyView->showPart(findStoryPart(m_copyReader, *copy->snapshot, copy->snapshot->now, {}), *copy->snapshot);
+    }
+    refreshHeader();
+}
+
 void StepStoryPanel::showSnapshot(const lab::SnapshotPtr& snapshot)
 {
     const bool isFirst = !m_snapshot;
@@ -173,7 +189,8 @@ void StepStoryPanel::refreshHeader()
     const auto presentText = isPaused ? tr("paused %1").arg(time) : tr("● live %1").arg(time);
     const bool endsInPast = isFrozen() || !isZero(m_heldTime) || m_view->shownUntil() < m_shownTime;
     const auto shownTimeText = endsInPast ? tr("until %1").arg(timeOf(m_view->shownUntil())) : presentText;
-    const bool isOver = !m_snapshot || (m_snapshot->guide.finished && !isPaused); // the story ends with the last step
+    const bool isOver =
+        !m_snapshot || m_copyView || (m_snapshot->guide.finished && !isPaused); // the story ends with the last step
     const auto text = isOver ? QString() : shownTimeText;
     if (text == m_clock->text())
         return;

@@ -15,6 +15,7 @@ class QLabel;
 namespace halab::app {
 
 class ElidedLabel;
+struct TrialPicture;
 
 class StepStoryPanel : public QWidget {
     Q_OBJECT
@@ -29,8 +30,10 @@ public:
     /// Shows the timeline of a finished step that the user is reviewing. `step` is 0-based; -1 switches back to the
     /// current step.
     void setReviewedStep(int step);
-    /// Ends the timeline at the deciding moment that the picture holds. zeroTime lets it advance again.
+    /// Ends the timeline at `time`, when the finished step was decided. zeroTime lets it advance again.
     void setHeldTime(Time time);
+    /// Shows the timeline of a simulated copy instead of the lab's, or the lab's again if `copy` is nullptr.
+    void showCopy(const TrialPicture* copy);
 
     /// Returns true while the step's timeline stops advancing, because the student has yet to answer a question about
     /// what it shows.
@@ -55,12 +58,13 @@ private:
     void applyTheme();
     void updateFrozenState();
 
-    lab::StoryBuilder m_reader;
+    lab::StoryBuilder m_reader, m_copyReader;
     lab::SnapshotPtr m_snapshot;
     QWidget* m_tools;
     ElidedLabel* m_note;
     QLabel* m_clock;
     StepStoryView* m_view;
+    StepStoryView* m_copyView = nullptr; ///< Exists only while a copy is shown.
     QTimer m_refreshTimer;
     Time m_frozenAt = zeroTime, m_heldTime = zeroTime;
     /// The ID of the exercise step for which the timeline is frozen. The timeline freezes when the step's question

@@ -162,7 +162,7 @@ void StatePainter::paintParts(const QRectF& box, const lab::NodeView& node)
         const auto previous = card.log->previous.value_or(StoredRecord());
         paintTwoRows(takeRow(recordsHeight), StateText::groupKeysHeading(*card.log),
             {sanitizeLine(card.log->newest->groupKey), sanitizeLine(previous.groupKey)},
-            {card.log->newest->isLocal, previous.isLocal});
+            {card.log->newest->isKeyInUse, previous.isKeyInUse});
     } else if (card.log && !isProcessDown(node)) {
         paintRecords(takeRow(recordsHeight), *card.log, true);
     }

@@ -1,6 +1,5 @@
 #include "gui/workspace/panes/caption_strip.h"
 
-#include "common/lab_time.h"
 #include "gui/kit/theme/theme.h"
 #include "gui/kit/widgets/text/markup.h"
 #include "gui/session/lab_controller.h"
@@ -68,9 +67,9 @@ void CaptionStrip::setLive(bool live)
         refresh();
 }
 
-void CaptionStrip::setHeldTime(Time time)
+void CaptionStrip::setBanner(const std::string& banner)
 {
-    m_heldTime = time;
+    m_banner = banner;
     refresh();
 }
 
@@ -89,10 +88,8 @@ void CaptionStrip::refresh()
         return setContent({}, Offer::Nothing);
     if (!snapshot)
         return showProgress(0); // the run has not been restored yet
-    if (!isZero(m_heldTime))
-        return setContent(
-            tr("You see the deciding moment, at %1.").arg(labTime(m_heldTime, snapshot->startedAt)).toStdString(),
-            Offer::Present);
+    if (!m_banner.empty())
+        return setContent(m_banner, Offer::Present);
     if (reason.text.empty()) {
         const auto& guide = snapshot->guide;
         const bool isReplayed = guide.isCatchingUp() || guide.narrationNumber == m_replayedCaption;

@@ -1,9 +1,8 @@
 #pragma once
 
-#include "base/time.h"
-
 #include <QWidget>
 
+#include <cstdint>
 #include <string>
 
 class QLabel;
@@ -23,8 +22,8 @@ public:
 
     /// Empties the strip while the past is shown, because its text describes the present.
     void setLive(bool live);
-    /// Says that the picture holds the deciding moment at this time. zeroTime ends that.
-    void setHeldTime(Time time);
+    /// Shows `banner`, which says what the picture holds instead of the present. An empty string ends that.
+    void setBanner(const std::string& banner);
     /// Returns the displayed text, or an empty string.
     QString sentence() const { return accessibleName(); }
 
@@ -52,7 +51,7 @@ private:
     LabController& m_controller;
     QLabel* m_sentence;
     QPushButton *m_continueButton, *m_skipButton, *m_presentButton;
-    Time m_heldTime = zeroTime;
+    std::string m_banner;
     std::string m_text;
     Offer m_offer = Offer::Nothing;
     /// The number of the last caption that began while the lab was catching up. The student did not see its event.

@@ -1,6 +1,11 @@
 #include "gui/workspace/panes/moment_hold.h"
 
+#include "gui/kit/platform/async.h"
 #include "gui/session/lab_controller.h"
+#include "lab/live/drill_recording.h"
+#include "lab/runner/drill_action_runner.h"
+
+#include <QPointer>
 
 #include <algorithm>
 #include <utility>
@@ -17,7 +22,7 @@ MomentHold::MomentHold(LabController& controller, QObject* parent)
             const auto actor = event.fieldText("by");
             return actor == "student" || actor == "api";
         };
-        if (m_moment && std::ranges::any_of(*events, isOwnAction))
+        if ((m_moment || m_shownCopy) && std::ranges::any_of(*events, isOwnAction))
             release();
     });
 }
@@ -41,8 +46,42 @@ void MomentHold::refresh()
     const bool holds = snapshot && m_step >= 0 && m_step < std::ssize(snapshot->guide.steps) && !m_isReleased &&
         m_controller.pauseReason().text.empty();
     const auto moment = holds ? snapshot->guide.steps[std::size_t(m_step)].moment : nullptr;
-    if (std::exchange(m_moment, moment) != moment)
-        Q_EMIT changed(moment);
+    const bool holdsCopy = holds && snapshot->guide.steps[std::size_t(m_step)].isJudgedOnCopy;
+    if (holdsCopy)
+        prepareCopy(snapshot->guide);
+    const auto copy = holdsCopy ? m_preparedCopy : nullptr;
+    if (m_moment == moment && m_shownCopy == copy)
+        return;
+    m_moment = moment;
+    m_shownCopy = copy;
+    Q_EMIT changed(moment, copy);
+}
+
+void MomentHold::prepareCopy(const lab::GuideView& guide)
+{
+    const auto trials = guide.steps[std::size_t(m_step)].trialRuns;
+    if (std::exchange(m_replayedTrials, trials) == trials)
+        return;
+    m_preparedCopy.reset();
+    if (!trials || trials->runs.empty())
+        return;
+    const auto show = [self = QPointer(this), trials](const std::shared_ptr<const TrialPicture>& copy) {
+        if (!self || self->m_replayedTrials != trials)
+            return;
+        self->m_preparedCopy = copy;
+        self->refresh();
+    };
+    runAsyncInSteps([record = lab::beginRecording(trials->runs.back()), guide, step = m_step, show] {
+        const auto recording = record();
+        if (!recording)
+            return true;
+        const auto copy = recording->and_then([&](const auto& bytes) { return makeTrialPicture(bytes, guide, step); });
+        if (auto* application = QCoreApplication::instance(); application && copy) // otherwise nothing is held
+            QMetaObject::invokeMethod(
+                application, [show, copy = std::make_shared<const TrialPicture>(*copy)] { show(copy); },
+                Qt::QueuedConnection);
+        return false;
+    });
 }
 
 } // namespace halab::app

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "common/node_state/trial_picture.h"
 #include "exercise/snapshot.h"
 
 #include <QObject>
@@ -12,6 +13,7 @@ class LabController;
 
 /// Decides whether the picture and the story hold a deciding moment. They do while the guide shows a finished step,
 /// until the student returns to the present or acts on the cluster. A pause with a text of its own takes precedence.
+/// For a step that was judged on simulated copies, the picture holds the last of them.
 class MomentHold : public QObject {
     Q_OBJECT
 
@@ -24,14 +26,20 @@ public:
     void release();
 
 Q_SIGNALS:
-    /// `moment` is nullptr for the present.
-    void changed(const std::shared_ptr<const halab::lab::DecidingMoment>& moment);
+    /// At most one argument is set. Both are nullptr for the present.
+    void changed(const std::shared_ptr<const halab::lab::DecidingMoment>& moment,
+        const std::shared_ptr<const halab::app::TrialPicture>& copy);
 
 private:
     void refresh();
+    /// Replays the last trial of the shown step in the background, unless that has been done.
+    void prepareCopy(const lab::GuideView& guide);
 
     LabController& m_controller;
     std::shared_ptr<const lab::DecidingMoment> m_moment;
+    std::shared_ptr<const lab::DrillTrials> m_replayedTrials;
+    std::shared_ptr<const TrialPicture> m_preparedCopy; ///< Of m_replayedTrials. nullptr while the replay runs.
+    std::shared_ptr<const TrialPicture> m_shownCopy;
     int m_step = -1;
     bool m_isReleased = false;
 };

@@ -1,6 +1,7 @@
 #include "gui/workspace/panes/rewind_controller.h"
 
 #include "common/lab_time.h"
+#include "common/node_state/trial_picture.h"
 #include "gui/inspector/panel/inspector_panel.h"
 #include "gui/session/past_messages.h"
 #include "gui/session/past_moment.h"
@@ -83,11 +84,15 @@ void RewindController::showSnapshot(const lab::SnapshotPtr& snapshot)
     m_sequence->view()->showSnapshot(snapshot);
 }
 
-void RewindController::holdMoment(const std::shared_ptr<const lab::DecidingMoment>& moment)
+void RewindController::hold(
+    const std::shared_ptr<const lab::DecidingMoment>& moment, const std::shared_ptr<const TrialPicture>& copy)
 {
+    m_heldCopy = copy;
     m_heldMoment = m_latestSnapshot ? moment : nullptr;
-    if (m_heldMoment)
+    if (m_heldMoment) {
         m_heldState = m_stateHistory.forMoment(*moment, m_latestSnapshot->guide);
+        m_heldOutcomeState = m_stateHistory.forPassedStep(*moment->outcome, m_latestSnapshot->guide, moment->step);
+    }
     if (!m_latestSnapshot || !isLive())
         return;
     m_panes.topology.showMessages({});
@@ -97,11 +102,15 @@ void RewindController::holdMoment(const std::shared_ptr<const lab::DecidingMomen
 
 void RewindController::showLivePicture()
 {
+    if (m_heldCopy) {
+        m_panes.table.showSnapshot(m_heldCopy->snapshot);
+        return m_panes.topology.showSnapshot(m_heldCopy->snapshot, m_heldCopy->state);
+    }
     m_panes.table.showSnapshot(m_heldMoment ? m_heldMoment->snapshot : m_latestSnapshot);
     if (!m_heldMoment)
         return showTopology(m_latestSnapshot);
     m_panes.topology.showSnapshot(m_heldMoment->snapshot, m_heldState);
-    m_evidence->showSnapshot(m_heldMoment->snapshot, m_heldState, {});
+    m_evidence->showSnapshot(m_heldMoment->outcome, m_heldOutcomeState, {});
 }
 
 void RewindController::showTopology(const lab::SnapshotPtr& snapshot, const PastMomentPtr& past)
@@ -144,7 +153,7 @@ void RewindController::addEvents(const lab::EventBatch& events)
 
 void RewindController::showMessages(const std::vector<MovingGlyph>& messages)
 {
-    if (isLive() && !m_heldMoment)
+    if (isLive() && !m_heldMoment && !m_heldCopy)
         m_panes.topology.showMessages(messages);
 }
 

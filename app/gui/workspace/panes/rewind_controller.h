@@ -26,6 +26,7 @@ class NodeTable;
 class SequencePage;
 class TimeLine;
 class TopologyView;
+struct TrialPicture;
 
 class RewindController : public QObject {
     Q_OBJECT
@@ -65,8 +66,9 @@ public:
     /// Sets the finished step that the user is reviewing. The topology then uses that step's options for displaying
     /// node state. `step` is 0-based, or -1 if no step is being reviewed.
     void setReviewedStep(int step);
-    /// Shows `moment` in the picture and the evidence instead of the present, or the present again if it is nullptr.
-    void holdMoment(const std::shared_ptr<const lab::DecidingMoment>& moment);
+    /// Shows `moment` in the picture and the evidence, or `copy` in the picture. Shows the present if both are nullptr.
+    void hold(
+        const std::shared_ptr<const lab::DecidingMoment>& moment, const std::shared_ptr<const TrialPicture>& copy);
     void replayLastAction();
     InstantReplay& replay() { return m_replay; }
     /// Sets what the cards display in a run without steps.
@@ -83,7 +85,7 @@ Q_SIGNALS:
 
 private:
     void showPlayheadMoment();
-    /// Shows what the picture has while the playhead is live: the present or the held moment.
+    /// Shows what the picture has while the playhead is live: the present, the held moment or the held copy.
     void showLivePicture();
     void showTopology(const lab::SnapshotPtr& snapshot, const PastMomentPtr& past = {});
 
@@ -95,7 +97,8 @@ private:
     StateHistory m_stateHistory;
     int m_reviewedStep = -1;
     std::shared_ptr<const lab::DecidingMoment> m_heldMoment;
-    TopologyState m_heldState;
+    TopologyState m_heldState, m_heldOutcomeState;
+    std::shared_ptr<const TrialPicture> m_heldCopy;
     lab::TopologyDisplayOptions m_defaultDisplay;
     lab::SnapshotPtr m_latestSnapshot;
     TimeLine* m_timeLine;
