@@ -23,7 +23,7 @@ halab_exclude_from_quick_tier(slow
     app.navigation app.own_cluster app.own_labs app.phone app.picture app.present app.query_page app.runs
     app.several_answers app.sharing app.silence_tools app.state_picture app.states app.step_again app.step_charts
     app.story app.time app.translated_window app.trial app.unsaved_work app.variation_view app.watching app.window_size
-    app.evidence app.lesson_layout app.picture_truth app.designer app.step_stage app.demo app.drawing app.moment_hold
+    app.evidence app.lesson_layout app.picture_truth app.picture_rules app.designer app.step_stage app.demo app.drawing app.moment_hold
     app.calm_view app.talk app.four_uses export_trial.renaming
     rootcause.verdict_properties rootcause.address_changes lab.weak_spots
     pairing.check_agrees drill.one_verdict rootcause.design_sweep
