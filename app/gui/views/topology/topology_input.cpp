@@ -138,7 +138,7 @@ const PhoneNotification* TopologyView::whyLinkAt(const QPointF& position) const
 {
     const auto* node = plan().cardOf(cardAt(position));
     const auto* card = node && m_showsState ? m_state.findCard(node->name) : nullptr;
-    if (!card || !card->phone)
+    if (!card || !card->phone || m_state.isOfCopy)
         return nullptr;
     auto notification = card->phone->recentNotifications.begin();
     for (const auto& box : layOutPhone(boxOf(*node), *node, *card->phone, m_cardStyle)) {
