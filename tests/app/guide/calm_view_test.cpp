@@ -357,7 +357,9 @@ private Q_SLOTS:
         m_student->click(waitForControl("nextStep"));
         QVERIFY(waitForControl("cardButton"));
         m_student->clickNode("prometheus-1");
+        QVERIFY(!page().bottomPane()->isBlank());
         m_student->click(find("verb:Stop"));
+        QVERIFY(page().bottomPane()->isBlank()); // the pages of a stopped node are empty
         QVERIFY(m_student->waitFor([&] { return !find("cardButton"); }));
         QCOMPARE(m_student->step(), "stop");
     }

@@ -195,7 +195,6 @@ bool LabPanes::showPage(const QString& id)
         return showPage(QStringLiteral("picture")); // the guide is below the topology view
     if (id == u"picture") {
         m_bottomPane->setMaximized(false);
-        m_bottomPane->dismiss();
     } else if (id != u"guide") {
         const auto* page = m_bottomPane->findPage(id);
         if (!page || page->visibility == BottomPane::Visibility::Hidden)

@@ -164,6 +164,7 @@ void RunPanes::connectActions()
         Q_EMIT nodeActionRequested(m_actions->node(), fault);
         if (auto* tabs = m_bottomPane->tabs(); tabs->button(m_pageBeforeClick))
             tabs->setCurrent(m_pageBeforeClick);
+        m_bottomPane->dismiss();
     });
     connect(actions, &NodeActionBar::menuRequested, this,
         [this](const QPoint& at) { Q_EMIT nodeMenuRequested(m_actions->node(), at); });
@@ -243,6 +244,7 @@ void RunPanes::showOverview()
     auto tabs = m_bottomPane->visibleTabs();
     tabs.removeIf([](const TabStrip::Tab& tab) { return tab.id == u"node"; });
     m_bottomPane->setMaximized(false);
+    m_bottomPane->dismiss();
     if (!tabs.isEmpty())
         m_bottomPane->tabs()->setCurrent(tabs.value(0).id);
 }

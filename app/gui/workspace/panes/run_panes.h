@@ -50,7 +50,8 @@ public:
     /// Marks the run as finished. The nodes become read-only, and even the end of the timeline is shown as history
     /// instead of live state.
     void markRunFinished();
-    /// Restores the bottom pane's normal size, and selects its first tab other than the node inspector.
+    /// Restores the bottom pane's normal size, and selects its first tab other than the node inspector. A pane
+    /// that opens only on demand closes.
     void showOverview();
     /// Discards the run and leaves the panes empty until another run sends data.
     void clear();
