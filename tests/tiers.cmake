@@ -33,7 +33,7 @@ halab_exclude_from_quick_tier(slow
     lab.any_way lab.any_way_loopback lab.built_pairs lab.busy_machine lab.debrief lab.every_command
     lab.every_lab_loopback lab.forks lab.idle_student lab.near_misses lab.omitted_steps lab.recording lab.same_seed
     app.diagnosis_help lab.present_state lab.undo lab.drawing lab.design_forms convert.design_routing app.renamed_export app.side_panel app.pair_page app.lesson_help app.design_drafts app.first_demo installed.foreign_files
-    lab.own_pace lab.own_work lab.repair_mutants lab.step_story lab.stop_points lab.true_sentences lab.wrong_ways terminal.whole_course)
+    lab.card_address lab.demonstrations lab.own_pace lab.own_work lab.repair_mutants lab.step_story lab.stop_points lab.true_sentences lab.wrong_ways terminal.whole_course)
 
 # These limit the processor time for large inputs. The quick tier also runs with sanitizers, which multiply that time.
 halab_exclude_from_quick_tier(slow app.expression_heavy app.large_answers)

@@ -30,23 +30,24 @@ struct DrillWish {
 
 struct Action {
     enum class Kind {
-        Fault,                            ///< command: what is done to a node or a link
-        SilenceCreate,                    ///< node, labels: the matchers, duration, comment
-        SilenceExpire,                    ///< node, labels: of the silence's matchers
-        SilencesSave,                     ///< node: all that it has, as a file would hold them
-        SilencesImport,                   ///< node: those that were saved last
-        AlertPost,                        ///< nodes, labels, since, duration: it is over then, 0 = open; every: repeated
-        Wait,                             ///< duration
-        RunUntil,                         ///< id of a check: until it is decided
-        UiOpen,                           ///< id: what
-        Answer,                           ///< id, value
-        Round,                            ///< id: its name, value: its title; it begins
-        Play,                             ///< presses the step's button
-        Drill,                            ///< drill
+        Fault, ///< command: what is done to a node or a link
+        Load, ///< command: a reload or restart that a student once did; waits for its end
+        SilenceCreate, ///< node, labels: the matchers, duration, comment
+        SilenceExpire, ///< node, labels: of the silence's matchers
+        SilencesSave, ///< node: all that it has, as a file would hold them
+        SilencesImport, ///< node: those that were saved last
+        AlertPost, ///< nodes, labels, since, duration: it is over then, 0 = open; every: repeated
+        Wait, ///< duration
+        RunUntil, ///< id of a check: until it is decided
+        UiOpen, ///< id: what
+        Answer, ///< id, value
+        Round, ///< id: its name, value: its title; it begins
+        Play, ///< presses the step's button
+        Drill, ///< drill
     };
 
     Kind kind = Kind::Wait;
-    LabCommand command;        ///< its nodes: names, roles or {{variables}}
+    LabCommand command; ///< its nodes: names, roles or {{variables}}
     std::string node; ///< likewise
     std::vector<std::string> nodes; ///< likewise
     std::map<std::string, std::string> labels;

@@ -118,6 +118,7 @@ struct Check {
     Temporal temporal;
     std::vector<std::string> runtimes; ///< empty = all of the exercise's
     bool skipHeadless = false; ///< it is about the window
+    bool isOnlyHeadless = false; ///< True if only scripts and `halab grade` judge it, in place of a skipped check.
     bool guard = false; ///< holds already before the student acts
     std::string pass;
     std::vector<Feedback> feedback;

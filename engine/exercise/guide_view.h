@@ -270,7 +270,7 @@ struct StepView {
     std::shared_ptr<const DecidingMoment> moment = {};
     bool isJudgedOnCopy = false; ///< True if the step has passed, and its main check is a drill.
     std::set<std::string> highlightedNodes = {}; ///< The nodes whose cards show the cause, once the step has passed.
-    /// The student's changes to files and flags in this step, or nullptr. They may contain secrets.
+    /// The student's edits in this step and their loads, or nullptr. They may contain secrets.
     std::shared_ptr<const std::vector<LabCommand>> edits = {};
     bool hasFailedAttempt = false;
     bool earnsNoPoints = false; ///< True if the lab's solution has replaced a repair that failed in this step.

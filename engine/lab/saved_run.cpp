@@ -88,7 +88,28 @@ SavedRun captureSavedRun(const GuideView& guide, const std::string& timing, std:
         }
         out.steps.push_back(captureSavedStep(step));
     }
+    out.editsIncludeLoads = out.hasEditsInFinishedSteps();
     return out;
+}
+
+LabCommand makeLoadCommand(const std::string& node, bool loadsFlags)
+{
+    return {.fault = loadsFlags ? "restart" : "reload", .node = node, .otherNode = {}};
+}
+
+SavedRun withAssumedLoads(SavedRun run)
+{
+    if (run.editsIncludeLoads)
+        return run;
+    for (auto& step : run.steps) {
+        std::map<std::string, bool> changesFlags;
+        for (const auto& edit : step.edits)
+            changesFlags[edit.node] |= !edit.flags.empty();
+        for (const auto& [node, loadsFlags] : changesFlags)
+            step.edits.push_back(makeLoadCommand(node, loadsFlags));
+    }
+    run.editsIncludeLoads = run.hasEditsInFinishedSteps();
+    return run;
 }
 
 std::string toJson(const SavedRun& run)

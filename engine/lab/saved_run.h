@@ -20,8 +20,9 @@ struct SavedStep {
     bool solved = false, skipped = false;
     std::map<std::string, int> points; ///< The points earned for each check, keyed by check ID.
     std::map<std::string, std::string> answers; ///< The student's answers, keyed by question ID.
-    /// The student's changes to files and flags, which replace those of the solution in a replay. toJson() omits
-    /// them, because they may contain secrets. See journal::toPrivateJson().
+    /// The student's changes to files and flags, and each reload or restart that loaded some of them, in their order.
+    /// They replace those of the solution in a replay. toJson() omits them, because they may contain secrets. See
+    /// journal::toPrivateJson().
     std::vector<LabCommand> edits = {};
 };
 
@@ -39,6 +40,8 @@ struct SavedRun {
     std::vector<LabCommand> openEdits = {}; ///< Like SavedStep::edits, for the current step.
     /// True if the current step has failed with the edits of the finished steps. Without them, it earns no points.
     bool hasFailedWithEdits = false;
+    /// False for a run of release 1.5 or earlier, whose edits lack the reloads and restarts.
+    bool editsIncludeLoads = false;
 
     bool hasEditsInFinishedSteps() const;
     bool hasEdits() const { return hasEditsInFinishedSteps() || !openEdits.empty(); }
@@ -49,6 +52,11 @@ struct SavedRun {
 /// Captures the progress of a running lab, so that it can be resumed. The result has no steps if no step is finished
 /// yet, or if the whole exercise is finished.
 SavedRun captureSavedRun(const GuideView& guide, const std::string& timing, std::uint64_t seed = 0);
+
+/// Returns the command with which `node` loads its files, and with `loadsFlags` also its flags.
+LabCommand makeLoadCommand(const std::string& node, bool loadsFlags);
+/// Migrates the edits of an earlier release. It assumes, as that release did, that each step loaded all its edits.
+SavedRun withAssumedLoads(SavedRun run);
 
 std::string toJson(const SavedRun& run);
 Result<SavedRun> parseSavedRun(const std::string& text);

@@ -111,13 +111,22 @@ steps:
         points: 5
         all:
           - am.silence: {at: alertmanager-1, covers: &oldAlert {alertname: AppDown, job: app, instance: "app-old:8080", severity: page}, state: active, equal_on: [alertmanager-1, alertmanager-2]}
-          - not: {am.silence: {at: alertmanager-1, covers: &otherAlert {alertname: AppDown, job: app, instance: "app:8080", severity: page}, state: active}}
+          - not:
+              am.silence:
+                at: alertmanager-1
+                state: active
+                covers_any: &otherApps
+                  - {alertname: AppDown, job: app, instance: "app:8080", severity: page}
+                  - {alertname: AppDown, job: app, instance: "app-2:8080", severity: page}
+                  - {alertname: AppDown, job: app, instance: "app-new:8080", severity: page}
+                  - {alertname: AppDown, job: app, instance: "app-orders:8080", severity: page}
+                  - {alertname: AppDown, job: app, instance: "shop-old:8080", severity: page}
         eventually: {within: 15m}
         pass: The old alert is silenced on both.
         fail:
-          - when: {am.silence: {at: any, covers: *otherAlert, state: active}}
+          - when: {am.silence: {at: any, covers_any: *otherApps, state: active}}
             say: A silence hides AppDown of other machines, too. Expire it, and silence only instance="app-old:8080".
-          - when: {am.silence: {at: any, match: {instance: app-old}, state: active}}
+          - when: {all: [{am.silence: {at: any, match: {instance: app-old}, state: active}}, {not: {am.silence: {at: any, covers: *oldAlert, state: active}}}]}
             say: The instance label includes the port. Create a silence for app-old:8080.
           - when: {all: [{am.silence: {at: any, state: active}}, {not: {am.silence: {at: any, covers: *oldAlert, state: active}}}]}
             say: This silence does not match the alert about app-old. Create one for instance="app-old:8080".
@@ -374,11 +383,11 @@ steps:
         points: 12
         all:
           - am.silence: {at: [alertmanager-1, alertmanager-2], covers: *oldAlert, state: active, count: {op: "==", value: 1}}
-          - not: {am.silence: {at: any, covers: *otherAlert, state: active}}
+          - not: {am.silence: {at: any, covers_any: *otherApps, state: active}}
         eventually: {within: 15m}
         pass: The silence has a new id, so old links to it no longer work.
         fail:
-          - when: {am.silence: {at: any, covers: *otherAlert, state: active}}
+          - when: {am.silence: {at: any, covers_any: *otherApps, state: active}}
             say: A silence hides AppDown of other machines, too. Expire it, and silence only instance="app-old:8080".
           - when: {am.silence: {at: any, covers: *oldAlert, state: active, count: {op: ">", value: 1}}}
             say: "There are several copies now, because each import creates new silences. Expire all but one: {{do expire alertmanager-1}}."
@@ -390,7 +399,7 @@ steps:
         points: 8
         all:
           - am.alert: {at: [alertmanager-1, alertmanager-2], match: {instance: "app-old:8080"}, state: suppressed}
-          - not: {am.silence: {at: any, covers: *otherAlert, state: active}}
+          - not: {am.silence: {at: any, covers_any: *otherApps, state: active}}
         eventually: {within: 15m}
         pass: The alert is still firing, but nobody is notified.
         fail:

@@ -103,8 +103,8 @@ texts:
     de: Ein Prometheus hat seine Datei abgelehnt und behält die alte Konfiguration. Sein Log nennt die Zeile mit dem Fehler.
   - en: Port 9094 is for gossip between Alertmanagers. Alerts that are sent there are lost. Use port 9093.
     de: Port 9094 ist für Gossip zwischen Alertmanagern. Alarme gehen dort verloren. Nimm Port 9093.
-  - en: Check the new address. alertmanager-3 receives alerts on port 9093, like the other two. Its address on 127.0.0.1 works only from outside the lab.
-    de: Prüfe die neue Adresse. alertmanager-3 empfängt Alarme auf Port 9093, wie die anderen beiden. Seine Adresse auf 127.0.0.1 gilt nur außerhalb des Labs.
+  - en: Check the new address. alertmanager-3 receives alerts on port 9093, like the other two. Use alertmanager-3:9093.
+    de: Prüfe die neue Adresse. alertmanager-3 empfängt Alarme auf Port 9093, wie die anderen beiden. Nimm alertmanager-3:9093.
   - en: Both files are right. {{do reload prometheus-1 prometheus-2}}, and wait until both have sent their alerts again.
     de: Beide Dateien sind richtig. {{do reload prometheus-1 prometheus-2}} und warte, bis beide ihre Alarme wieder gesendet haben.
   - en: Both Prometheus servers use the new file. Wait until both have sent their alerts again.
@@ -294,3 +294,7 @@ texts:
     de: Ein Alarm feuert die ganze Zeit, aber der neue Alertmanager hat ihn nicht.
   - en: "alertmanager-1 has not found alertmanager-3 since its start. {{do log alertmanager-1}} to see why."
     de: "alertmanager-1 hat alertmanager-3 seit seinem Start nicht gefunden. {{do log alertmanager-1}}, um den Grund zu sehen."
+  - en: A silence hides other alerts, too. Expire it, and silence only alertname="Backup".
+    de: Eine Silence verbirgt auch andere Alarme. Beende sie und schalte nur alertname="Backup" stumm.
+  - en: This silence covers only some Backup alerts. Create one with only the matcher alertname="Backup".
+    de: Diese Silence gilt nur für einige Backup-Alarme. Erstelle eine, die nur den Matcher alertname="Backup" hat.

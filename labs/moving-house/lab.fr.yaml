@@ -103,8 +103,8 @@ texts:
     fr: Un Prometheus a refusé son fichier et garde l'ancienne configuration. Son journal indique la ligne de l'erreur.
   - en: Port 9094 is for gossip between Alertmanagers. Alerts that are sent there are lost. Use port 9093.
     fr: Le port 9094 sert au gossip entre Alertmanagers. Les alertes envoyées là sont perdues. Utilisez le port 9093.
-  - en: Check the new address. alertmanager-3 receives alerts on port 9093, like the other two. Its address on 127.0.0.1 works only from outside the lab.
-    fr: Vérifiez la nouvelle adresse. alertmanager-3 reçoit les alertes sur le port 9093, comme les deux autres. Son adresse sur 127.0.0.1 ne sert qu'en dehors du lab.
+  - en: Check the new address. alertmanager-3 receives alerts on port 9093, like the other two. Use alertmanager-3:9093.
+    fr: Vérifiez la nouvelle adresse. alertmanager-3 reçoit les alertes sur le port 9093, comme les deux autres. Utilisez alertmanager-3:9093.
   - en: Both files are right. {{do reload prometheus-1 prometheus-2}}, and wait until both have sent their alerts again.
     fr: Les deux fichiers sont bons. {{do reload prometheus-1 prometheus-2}} et attendez que les deux aient renvoyé leurs alertes.
   - en: Both Prometheus servers use the new file. Wait until both have sent their alerts again.
@@ -294,3 +294,7 @@ texts:
     fr: Une alerte est active depuis le début, mais le nouvel Alertmanager ne l’a pas.
   - en: "alertmanager-1 has not found alertmanager-3 since its start. {{do log alertmanager-1}} to see why."
     fr: "alertmanager-1 n'a pas trouvé alertmanager-3 depuis son démarrage. {{do log alertmanager-1}} pour voir pourquoi."
+  - en: A silence hides other alerts, too. Expire it, and silence only alertname="Backup".
+    fr: Un silence cache aussi d'autres alertes. Terminez-le et ne mettez sous silence que alertname="Backup".
+  - en: This silence covers only some Backup alerts. Create one with only the matcher alertname="Backup".
+    fr: Ce silence ne couvre que certaines alertes Backup. Créez-en un avec le seul critère alertname="Backup".

@@ -118,11 +118,16 @@ steps:
         all:
           - am.silence: {at: alertmanager-2, covers: {alertname: Backup}, state: active}
           - not: {am.silence: {at: alertmanager-2, covers: &appDown {alertname: AppDown, job: app, instance: "app:8080", severity: page}, state: active}}
+          - not: &hidesOthers {am.silence: {at: alertmanager-2, covers_any: [{alertname: DiskFull}, {alertname: BrokerDown}], state: active}}
         eventually: {within: 15m}
         pass: An alert is firing, too. Watch whether the silence and the alert both reach the new machine.
         fail:
           - when: {am.silence: {at: any, covers: *appDown, state: active}}
             say: A silence hides the alert AppDown, and this exercise needs its notifications. Expire that silence.
+          - when: *hidesOthers
+            say: A silence hides other alerts, too. Expire it, and silence only alertname="Backup".
+          - when: {all: [{am.silence: {at: alertmanager-2, match: {alertname: Backup}, state: active}}, {not: {am.silence: {at: alertmanager-2, covers: {alertname: Backup}, state: active}}}]}
+            say: This silence covers only some Backup alerts. Create one with only the matcher alertname="Backup".
           - when: {all: [{am.silence: {at: any, state: active}}, {not: {am.silence: {at: alertmanager-2, covers: {alertname: Backup}, state: active}}}]}
             say: There is a silence, but not for alertname="Backup". Compare its matcher letter by letter.
           - say: There is no active silence for the alertname Backup, with a capital B.
@@ -242,7 +247,7 @@ steps:
                 - all:
                     - config: {at: prometheus-2, file: /etc/prometheus/prometheus.yml, path: alerting, has: alertmanager-3}
                     - not: {config: {at: prometheus-2, file: /etc/prometheus/prometheus.yml, path: alerting, reaches: "alertmanager-3:9093"}}
-            say: Check the new address. alertmanager-3 receives alerts on port 9093, like the other two. Its address on 127.0.0.1 works only from outside the lab.
+            say: Check the new address. alertmanager-3 receives alerts on port 9093, like the other two. Use alertmanager-3:9093.
           - when:
               any:
                 - all:

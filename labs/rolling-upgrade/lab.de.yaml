@@ -357,3 +357,5 @@ texts:
     de: "Alertmanager fragt nie nach Alarmen. Er muss warten, bis Prometheus sie sendet."
   - en: "Yes. That is when the sawtooth line drops."
     de: "Ja. In diesem Moment fällt die Sägezahnlinie."
+  - en: A silence hides the alerts of this app, so you cannot see the inhibition. Expire that silence. Then {{do again}}.
+    de: Eine Silence verbirgt die Alarme dieser App, darum siehst du die Inhibition nicht. Beende diese Silence. Dann {{do again}}.

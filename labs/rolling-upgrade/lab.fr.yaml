@@ -357,3 +357,5 @@ texts:
     fr: "Alertmanager ne demande jamais les alertes. Il doit attendre que Prometheus les envoie."
   - en: "Yes. That is when the sawtooth line drops."
     fr: "Oui. C'est à ce moment que la ligne en dents de scie retombe."
+  - en: A silence hides the alerts of this app, so you cannot see the inhibition. Expire that silence. Then {{do again}}.
+    fr: Un silence cache les alertes de cette app, donc vous ne voyez pas l'inhibition. Terminez ce silence. Puis {{do again}}.

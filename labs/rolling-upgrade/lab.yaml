@@ -121,11 +121,21 @@ steps:
       - id: c2
         title: Both Alertmanagers hold back PageSlow
         points: 5
-        am.alert: {at: [alertmanager-1, alertmanager-2], match: {alertname: PageSlow, instance: "app-1:8080"}, state: suppressed}
+        all:
+          - am.alert: {at: [alertmanager-1, alertmanager-2], match: {alertname: PageSlow, instance: "app-1:8080"}, state: suppressed}
+          - not: &silenced1
+              am.silence:
+                at: alertmanager-1
+                state: active
+                covers_any:
+                  - {alertname: PageSlow, job: app, instance: "app-1:8080", severity: warning}
+                  - {alertname: AppDown, job: app, instance: "app-1:8080", severity: critical}
         eventually: {within: {workshop: 140s, classroom: 20s}}
         tolerance: 3s
         pass: PageSlow is firing, but nobody is notified. One notification is enough for one problem.
         fail:
+          - when: *silenced1
+            say: A silence hides the alerts of this app, so you cannot see the inhibition. Expire that silence. Then {{do again}}.
           - say: PageSlow is not suppressed on both Alertmanagers. {{do again}}.
     demo:
       scenes:
@@ -338,11 +348,21 @@ steps:
       - id: c5
         title: Both Alertmanagers hold back PageSlow
         points: 5
-        am.alert: {at: [alertmanager-1, alertmanager-2], match: {alertname: PageSlow, instance: "app-2:8080"}, state: suppressed}
+        all:
+          - am.alert: {at: [alertmanager-1, alertmanager-2], match: {alertname: PageSlow, instance: "app-2:8080"}, state: suppressed}
+          - not: &silenced2
+              am.silence:
+                at: alertmanager-1
+                state: active
+                covers_any:
+                  - {alertname: PageSlow, job: app, instance: "app-2:8080", severity: warning}
+                  - {alertname: AppDown, job: app, instance: "app-2:8080", severity: critical}
         eventually: {within: {workshop: 140s, classroom: 20s}}
         tolerance: 3s
         pass: The situation is the same as before the first restart.
         fail:
+          - when: *silenced2
+            say: A silence hides the alerts of this app, so you cannot see the inhibition. Expire that silence. Then {{do again}}.
           - say: PageSlow for app-2 is not suppressed on both Alertmanagers. {{do again}}.
     demo:
       scenes:

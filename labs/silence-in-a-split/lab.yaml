@@ -111,12 +111,15 @@ steps:
         all:
           - am.silence: {at: alertmanager-2, covers: &appDown {alertname: AppDown, job: app, instance: "app:8080", severity: page}, state: active}
           - not: {am.silence: {at: alertmanager-1, covers: *appDown, state: active}}
+          - not: &hidesOthers {am.silence: {at: alertmanager-2, covers: {alertname: DiskFull, job: db, instance: "db:9100", severity: page}, state: active}}
         pass: Only alertmanager-2 has the silence. The cut drops the gossip packets that would copy it.
         fail:
           - when: {am.silence: {at: [alertmanager-1, alertmanager-2], covers: *appDown, state: active}}
             say: Both Alertmanagers have a silence for AppDown. {{do again}}, and cut the link before you create it.
           - when: {am.silence: {at: alertmanager-1, covers: *appDown, state: active}}
             say: alertmanager-1 has a silence for AppDown. {{do again}}, and create the silence on alertmanager-2 only.
+          - when: *hidesOthers
+            say: A silence hides alerts about other machines, too. Expire it, and silence only alertname="AppDown".
           - when:
               all:
                 - am.silence: {at: alertmanager-2, state: active}
@@ -383,7 +386,7 @@ steps:
             say: The app is stopped, so its alert is still firing. Start it.
           - when: {notification: {receiver: webhook, status: resolved, match: {instance: "app:8080"}}}
             say: “Resolved” came too late, because the app was stopped. {{do again}} and leave the app running.
-          - when: {am.silence: {at: any, covers: {alertname: AppDown}, state: active}}
+          - when: {am.silence: {at: any, covers: *appDown, state: active}}
             say: A silence for AppDown is still active. Expire it.
           - say: No “resolved” notification came. It comes only if all silences for AppDown end within 15 minutes after the alert. {{do again}}.
     demo:

@@ -207,3 +207,11 @@ texts:
     de: "Jeder Alertmanager hat seine eigene Platte. Denk an das Paket aus dem ersten Schritt. Wer hat es gesendet?"
   - en: "alertmanager-1 has decided on a test alert"
     de: "alertmanager-1 hat über einen Testalarm entschieden"
+  - en: A silence hides other alerts, too. {{do expire alertmanager-2}}. Use only the matcher alertname="InstanceDown".
+    de: Eine Silence verbirgt auch andere Alarme. {{do expire alertmanager-2}}. Nimm nur den Matcher alertname="InstanceDown".
+  - en: This silence covers only some of the servers. {{do expire alertmanager-2}}. Use only the matcher alertname="InstanceDown".
+    de: Diese Silence gilt nur für einige der Server. {{do expire alertmanager-2}}. Nimm nur den Matcher alertname="InstanceDown".
+  - en: The webhook was notified, because alertmanager-1 had no active silence for the test alert. {{do again}}, and leave the silence as it is.
+    de: Der Webhook wurde benachrichtigt, weil alertmanager-1 keine aktive Silence für den Testalarm hatte. {{do again}} und lass die Silence, wie sie ist.
+  - en: No test alert gets past the silence
+    de: Kein Testalarm kommt an der Silence vorbei

@@ -207,3 +207,11 @@ texts:
     fr: "Chaque Alertmanager a son propre disque. Rappelez-vous le paquet de la première étape. Qui l’a envoyé ?"
   - en: "alertmanager-1 has decided on a test alert"
     fr: "alertmanager-1 a traité une alerte de test"
+  - en: A silence hides other alerts, too. {{do expire alertmanager-2}}. Use only the matcher alertname="InstanceDown".
+    fr: Un silence cache aussi d'autres alertes. {{do expire alertmanager-2}}. N'utilisez que le critère alertname="InstanceDown".
+  - en: This silence covers only some of the servers. {{do expire alertmanager-2}}. Use only the matcher alertname="InstanceDown".
+    fr: Ce silence ne couvre que certains serveurs. {{do expire alertmanager-2}}. N'utilisez que le critère alertname="InstanceDown".
+  - en: The webhook was notified, because alertmanager-1 had no active silence for the test alert. {{do again}}, and leave the silence as it is.
+    fr: Le webhook a été notifié, car alertmanager-1 n'avait pas de silence actif pour l'alerte de test. {{do again}} et laissez le silence tel quel.
+  - en: No test alert gets past the silence
+    fr: Aucune alerte de test ne passe le silence

@@ -107,14 +107,26 @@ steps:
       - id: c1
         title: You created the silence on alertmanager-2
         points: 20
-        am.silence: {at: alertmanager-2, match: {alertname: InstanceDown}, state: active, origin: alertmanager-2}
+        all:
+          - am.silence: {at: alertmanager-2, covers: &firstTest {alertname: InstanceDown, job: test}, state: active, origin: alertmanager-2}
+          - am.silence: {at: alertmanager-2, covers: &secondTest {alertname: InstanceDown, job: web}, state: active, origin: alertmanager-2}
+          - not: &hidesOthers
+              am.silence:
+                at: alertmanager-2
+                state: active
+                covers_any: [{alertname: DiskFull, job: test}, {alertname: DiskFull, job: web}, {alertname: DatabaseDown, job: db}]
         eventually: {within: 2s}
+        tolerance: 2s
         pass: Your request went to no other Alertmanager.
         fail:
           - when: {am.silence: {at: alertmanager-1, match: {alertname: InstanceDown}, state: active, origin: alertmanager-1}}
             say: You created this silence on alertmanager-1. {{do expire alertmanager-1}}. Then create it on alertmanager-2.
           - when: {am.silence: {at: alertmanager-2, state: pending}}
             say: This silence starts later. Create one that starts now.
+          - when: *hidesOthers
+            say: A silence hides other alerts, too. {{do expire alertmanager-2}}. Use only the matcher alertname="InstanceDown".
+          - when: {am.silence: {at: alertmanager-2, match: {alertname: InstanceDown}, state: active}}
+            say: This silence covers only some of the servers. {{do expire alertmanager-2}}. Use only the matcher alertname="InstanceDown".
           - when: {am.silence: {at: alertmanager-2, state: active}}
             say: alertmanager-2 has a silence, but not for alertname="InstanceDown". Check its matcher.
           - say: alertmanager-2 has no active silence for alertname="InstanceDown".
@@ -178,8 +190,19 @@ steps:
       - id: tested
         title: alertmanager-1 has decided on a test alert
         points: 0
-        decision: {at: alertmanager-1}
-        headless: skip # scripts of earlier releases only answer the question
+        decision: &heldBack {at: alertmanager-1, reason: silenced}
+        headless: skip
+        fail: &notHeldBack
+          - when: {notification: {receiver: webhook, status: firing}}
+            say: The webhook was notified, because alertmanager-1 had no active silence for the test alert. {{do again}}, and leave the silence as it is.
+      - id: scripted # scripts of earlier releases only answer the question
+        title: No test alert gets past the silence
+        points: 0
+        any:
+          - decision: *heldBack
+          - all: [{event: {kind: answer}}, {not: {event: {kind: alert.received}}}]
+        headless: only
+        fail: *notHeldBack
       - id: c4
         title: How it got there
         points: 10
@@ -253,14 +276,17 @@ steps:
         all:
           - am.silence: {at: alertmanager-1, match: {alertname: InstanceDown}, state: expired}
           - am.silence: {at: alertmanager-2, match: {alertname: InstanceDown}, state: expired}
-          - not: {am.silence: {at: any, match: {alertname: InstanceDown}, state: active}}
+          - not:
+              any:
+                - am.silence: {at: any, match: {alertname: InstanceDown}, state: active}
+                - am.silence: {at: any, covers_any: [*firstTest, *secondTest], state: active}
           - am.equal: {nodes: [alertmanager-1, alertmanager-2], store: silences}
         eventually: {within: 5s}
         pass: Both Alertmanagers have ended the silence. It stays in the list for five days.
         fail:
           - when: {not: {am.silence: {at: alertmanager-1, match: {alertname: InstanceDown}, state: expired, origin: alertmanager-2}}}
             say: The silence that you created on alertmanager-2 is still active.
-          - when: {am.silence: {at: alertmanager-1, match: {alertname: InstanceDown}, state: active}}
+          - when: {any: [{am.silence: {at: alertmanager-1, match: {alertname: InstanceDown}, state: active}}, {am.silence: {at: alertmanager-1, covers_any: [*firstTest, *secondTest], state: active}}]}
             say: Another silence for InstanceDown is still active. Expire it, too.
           - say: The silence is still active on alertmanager-2. {{do again}}.
     hints:
@@ -305,7 +331,7 @@ steps:
         tolerance: 2s
         pass: alertmanager-2 notified the webhook {{elapsed}} after the alert. The silence has ended there, too.
         fail:
-          - when: {am.silence: {at: alertmanager-2, covers: {alertname: InstanceDown, job: web}, state: active}}
+          - when: {am.silence: {at: alertmanager-2, covers: *secondTest, state: active}}
             say: A silence for InstanceDown is active again. {{do again}}, and only send the alert.
           - say: alertmanager-2 sent no notification in time. {{do again}}.
     demo:

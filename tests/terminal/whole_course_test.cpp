@@ -150,6 +150,7 @@ private:
                 [&] { return runner.judge(action.id)->verdict() != halab::lab::ExerciseVerdict::Unknown; });
             break;
         case Action::Kind::AlertPost:
+        case Action::Kind::Load:
         case Action::Kind::Round:
         case Action::Kind::Drill:
             QFAIL("only `play` does this, but the step's button has other actions");

@@ -146,6 +146,15 @@ std::string Fabric::nameOf(const SocketAddress& address) const
     return place ? place->name : address.toString();
 }
 
+std::string Fabric::hostAt(const Place& own, const Endpoint& place) const
+{
+    auto host = aliases.uniqueHostName(own.machine, place);
+    if (!host.empty() || place.host != "localhost" || own.isMachine || m_ports.contains({own.name, place.port}))
+        return host;
+    const auto* published = placeOf({IpAddress::v4(127, 0, 0, 1), place.port});
+    return published && !published->isMachine ? published->name : host;
+}
+
 SocketAddress Fabric::actual(SocketAddress to, bool datagram) const
 {
     const auto found = m_byAddress.find(to.ip);

@@ -102,6 +102,8 @@ public:
     Place* find(const std::string& name) const;
     bool hasNode(std::string_view name) const; ///< whatever the case of its letters, as names in a browser are
     std::string nameOf(const SocketAddress& address) const;
+    /// Returns the one host that `own` reaches at an alias or at a published port of localhost, or an empty string.
+    std::string hostAt(const Place& own, const Endpoint& place) const;
     /// Where a stream to this address, or a datagram, really has to go.
     SocketAddress actual(SocketAddress to, bool datagram) const;
     /// Whether a host may connect, or send datagrams, to where an address really leads. Of the lab's own addresses

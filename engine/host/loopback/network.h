@@ -25,7 +25,7 @@ public:
         return m_place.isMachine ? machineInterfaces() : Network::interfaces();
     }
     std::string nameOf(const SocketAddress& address) const override { return m_fabric->nameOf(address); }
-    std::string hostAt(const Endpoint& place) const override { return m_fabric->aliases.uniqueHostName(m_place.machine, place); }
+    std::string hostAt(const Endpoint& place) const override { return m_fabric->hostAt(m_place, place); }
     bool speaksPlainly(const Endpoint& place) const override { return m_fabric->speaksPlainly(m_place, place); }
     std::vector<Endpoint> servicesAt(const std::string& name) const override
     {

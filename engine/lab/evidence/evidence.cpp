@@ -2,6 +2,7 @@
 
 #include "base/gotext.h"
 #include "host/vocabulary.h"
+#include "lab/evidence/silence_effect.h"
 
 #include <algorithm>
 #include <array>
@@ -35,9 +36,11 @@ std::optional<std::string> placeholder(std::string name, const Evidence& evidenc
 bool listHolds(const std::string& list, const std::string& value)
 {
     for (std::size_t at = list.find(value); at != std::string::npos; at = list.find(value, at + 1)) {
-        const bool begins = at == 0 || list[at - 1] == ',' || list[at - 1] == ' ' || list[at - 1] == '"' || list[at - 1] == '[';
+        const bool begins =
+            at == 0 || list[at - 1] == ',' || list[at - 1] == ' ' || list[at - 1] == '"' || list[at - 1] == '[';
         const auto end = at + value.size();
-        const bool ends = end == list.size() || list[end] == ',' || list[end] == ' ' || list[end] == '"' || list[end] == ']';
+        const bool ends =
+            end == list.size() || list[end] == ',' || list[end] == ' ' || list[end] == '"' || list[end] == ']';
         if (begins && ends)
             return true;
     }
@@ -87,7 +90,8 @@ bool wasNamed(const std::string& node, const std::string& reference, const Event
 {
     if (reference != "elected" || evidence.exercise().node(reference) != nullptr)
         return isNamed(node, reference, evidence);
-    const auto* election = evidence.events().last(kind::replicaElected, [&](const Event& one) { return one.id < when.id; });
+    const auto* election =
+        evidence.events().last(kind::replicaElected, [&](const Event& one) { return one.id < when.id; });
     return election != nullptr && election->fieldText("from") == node;
 }
 
@@ -139,7 +143,7 @@ bool carriesLabel(const Event& event, const std::string& name, const std::string
         if (event.fieldText(key).find(pair) != std::string::npos)
             return true;
     }
-    return false;
+    return SilenceEffect::fromEvent(event).selects(name, value);
 }
 
 } // namespace halab::lab

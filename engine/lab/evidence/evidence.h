@@ -5,10 +5,10 @@
 
 #include "base/json.h"
 #include "base/time.h"
-#include "lab/evidence/event_log.h"
 #include "exercise/api_response.h"
 #include "exercise/exercise.h"
 #include "exercise/lint_finding.h"
+#include "lab/evidence/event_log.h"
 
 #include <map>
 #include <optional>
@@ -40,6 +40,8 @@ public:
     virtual double speed() const { return 1; }
     /// Whether the nodes tell of events of this kind, so that none means that it did not happen.
     virtual bool tells(std::string_view /*kind*/) const { return true; }
+    /// Returns true if the nodes use real sockets, so that they also reach each other at their published ports.
+    virtual bool hasSockets() const { return false; }
     /// What a role stands for now.
     virtual std::optional<std::string> role(const std::string& name) const = 0;
 };
@@ -62,11 +64,12 @@ bool wasNamed(const std::string& node, const std::string& reference, const Event
 /// Whether an event fits a pattern. Unresolved roles fit nothing.
 bool fits(const Event& event, const EventPattern& pattern, const Evidence& evidence);
 
-/// The first event from `since` on that fits as an anchor. One on a stop takes a kill as well: to everybody else it looks
-/// the same. One on a kill takes no stop, which says goodbye.
+/// The first event from `since` on that fits as an anchor. One on a stop takes a kill as well: to everybody else it
+/// looks the same. One on a kill takes no stop, which says goodbye.
 const Event* firstFit(const EventPattern& pattern, EventId since, const Evidence& evidence);
 
 /// Whether the alert labels of an event (fields labels, alertname, instance, instances, group) hold `name`=`value`.
+/// The event of a silence carries each label that its matchers select.
 bool carriesLabel(const Event& event, const std::string& name, const std::string& value);
 
 } // namespace halab::lab

@@ -131,6 +131,7 @@ template <class Io> void fields(Io& io, SavedRun& run)
     io("hints", run.shownHints);
     io("open_edits", run.openEdits);
     io("failed_with_edits", run.hasFailedWithEdits);
+    io("edits_include_loads", run.editsIncludeLoads);
 }
 
 template <class Io> void fields(Io& io, JournalPosition& place)

@@ -371,7 +371,7 @@ SavedRun withPrivateEdits(SavedRun run, std::string_view privateJson)
 {
     auto stored = parseJournal(privateJson).value_or(Journal()).resume;
     stored.shownHints = run.shownHints; // a free hint does not make it another run
-    return toJson(stored) == toJson(run) ? std::move(stored) : std::move(run);
+    return toJson(stored) == toJson(run) ? withAssumedLoads(std::move(stored)) : std::move(run);
 }
 
 } // namespace halab::lab::journal

@@ -36,17 +36,20 @@ JournaledSession::JournaledSession(std::unique_ptr<Session> session, const Sessi
           .editsDesign = m_session->exercise().isCluster() && !options.usesLegacyEditing}
 {
     m_journal.resume.openEdits.clear(); // the LessonController repeats them as inputs
-    for (const auto& step : options.resume.steps)
+    for (const auto& step : withAssumedLoads(options.resume).steps)
         for (const auto& edit : step.edits)
-            addEdit(step.id, edit);
-    m_subscription =
-        m_session->world().trace().subscribe([this](const Event& event) { onStepStarted(event); }, kind::stepStarted);
+            m_edits.add(step.id, edit);
+    auto& trace = m_session->world().trace();
+    m_subscriptions.push_back(trace.subscribe([this](const Event& event) { onStepStarted(event); }, kind::stepStarted));
+    for (const auto* load : {kind::nodeStarted, kind::configReloaded})
+        m_subscriptions.push_back(trace.subscribe([this](const Event& event) { onConfigurationLoaded(event); }, load));
 }
 
 JournaledSession::~JournaledSession()
 {
     assert(m_activeInputs == 0); // an input must not destroy its own session
-    m_session->world().trace().unsubscribe(m_subscription);
+    for (const int subscription : m_subscriptions)
+        m_session->world().trace().unsubscribe(subscription);
 }
 
 /// Records the journal position at which an exercise step started. The position includes the number of completed
@@ -83,26 +86,22 @@ Status JournaledSession::perform(const LabCommand& command, Actor by)
     const auto* step = runner().step(); // the command may end it
     HALAB_TRY(m_session->perform(command, by));
     if (step && by == Actor::Student && changesConfiguration(command))
-        addEdit(step->id, command);
+        m_edits.add(step->id, command);
     return {};
 }
 
-void JournaledSession::addEdit(const std::string& stepId, const LabCommand& edit)
+/// Takes the loads from the trace, because an HTTP request, a step's button or Kubernetes can also cause them.
+void JournaledSession::onConfigurationLoaded(const Event& event)
 {
-    auto& shared = m_editsByStep[stepId];
-    auto edits = shared ? *shared : std::vector<LabCommand>();
-    if (!edit.file.empty() && edit.path.empty()) // it replaces the whole file
-        std::erase_if(edits, [&](const LabCommand& old) { return old.node == edit.node && old.file == edit.file; });
-    edits.push_back(edit);
-    shared = std::make_shared<const std::vector<LabCommand>>(std::move(edits));
+    if (const auto* step = runner().step(); step && !isResuming())
+        m_edits.add(step->id, makeLoadCommand(event.node, event.kind == kind::nodeStarted));
 }
 
 Snapshot JournaledSession::snapshot()
 {
     auto out = m_session->snapshot();
     for (auto& step : out.guide.steps)
-        if (const auto edits = m_editsByStep.find(step.id); edits != m_editsByStep.end())
-            step.edits = edits->second;
+        step.edits = m_edits.ofStep(step.id);
     return out;
 }
 

@@ -7,6 +7,7 @@
 
 #include "exercise/snapshot.h"
 #include "lab/design_state.h"
+#include "lab/journal/edit_log.h"
 #include "lab/journal/journal.h"
 
 #include <memory>
@@ -99,13 +100,13 @@ private:
     /// Appends `input` to the journal. Keep the result alive while executing the input.
     [[nodiscard]] InputScope recordInput(JournalInput input);
     void onStepStarted(const Event& event);
-    void addEdit(const std::string& stepId, const LabCommand& edit);
+    void onConfigurationLoaded(const Event& event);
 
     std::unique_ptr<Session> m_session;
     Journal m_journal;
     StepStart m_stepStart;
-    std::map<std::string, std::shared_ptr<const std::vector<LabCommand>>> m_editsByStep;
-    int m_subscription = 0;
+    EditLog m_edits;
+    std::vector<int> m_subscriptions;
     /// The number of journal inputs, such as user commands, that are currently executing. While it is positive, new
     /// events are attributed to an input rather than to a simulation step.
     int m_activeInputs = 0;

@@ -85,6 +85,7 @@ private:
     {
         return m_world->programs() == nullptr || isToldByPrograms(kind);
     }
+    bool hasSockets() const override { return !isVirtual(); }
     bool isGuest(const std::string& address) const override;
     const std::vector<LintFinding>* linted() override { return m_linted.findingsFor(m_exercise.nodes); }
     std::optional<std::string> role(const std::string& name) const override;

@@ -9,6 +9,7 @@
 #include "base/rfc3339.h"
 #include "cluster/nodes/kinds.h"
 #include "cluster/nodes/kubernetes/controller.h"
+#include "cluster/nodes/live_addresses.h"
 #include "cluster/nodes/names.h"
 #include "cluster/nodes/release.h"
 #include "cluster/nodes/store.h"
@@ -226,7 +227,7 @@ void SessionView::onEvent(const Event& event)
 /// Recomputes the outgoing links of `node` after it has loaded its configuration.
 void SessionView::rebuildLinksFrom(const std::string& node)
 {
-    const auto currentLinks = wiringOf(m_exercise);
+    const auto currentLinks = wiringOf(withNamesForLiveAddresses(m_exercise, m_world));
     std::vector<LinkView> out;
     for (const auto& spec : m_exercise.nodes) {
         const auto& sourceLinks = spec.name == node ? currentLinks : m_links;

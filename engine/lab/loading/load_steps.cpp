@@ -314,7 +314,9 @@ void checks(const yaml::Node& list, const std::string& what, std::vector<Check>&
         fields.text("pass", check.pass);
         fields.text("say", check.say);
         std::string headless;
-        check.skipHeadless = fields.choice("headless", headless, {"skip"});
+        fields.choice("headless", headless, {"skip", "only"});
+        check.skipHeadless = headless == "skip";
+        check.isOnlyHeadless = headless == "only";
         if (const auto* fails = fields.optional("fail"))
             steps_detail::feedback(*fails, check.feedback, reading);
         fields.finish();

@@ -1,56 +1,15 @@
 #include "lab/pilot/resumer.h"
 
 #include "base/i18n.h"
-#include "cluster/nodes/faults.h"
 #include "exercise/question.h"
+#include "lab/pilot/replay_plan.h"
 #include "lab/runner/runner.h"
 #include "lab/runner/solver.h"
 
+#include <algorithm>
 #include <span>
 
 namespace halab::lab {
-
-namespace {
-
-bool isEditAction(const Action& action)
-{
-    return action.kind == Action::Kind::Fault && changesConfiguration(action.command);
-}
-
-/// Replaces the changes to files and flags in `solution` with the student's `edits`. Adds a reload or restart for each
-/// node that the rest of the solution would not make load its changes.
-std::vector<Action> withOwnEdits(std::vector<Action> solution, const std::vector<LabCommand>& edits)
-{
-    const auto firstEdit = std::ranges::find_if(solution, isEditAction);
-    const auto position = firstEdit == solution.end() ? 0 : firstEdit - solution.begin();
-    std::erase_if(solution, isEditAction);
-    std::vector<Action> own;
-    const auto add = [&](const LabCommand& command) {
-        own.emplace_back().kind = Action::Kind::Fault;
-        own.back().command = command;
-    };
-    std::map<std::string, bool> needsRestart;
-    for (const auto& edit : edits) {
-        if (!changesConfiguration(edit))
-            continue; // a link can list any command here
-        add(edit);
-        needsRestart[edit.node] |= !edit.flags.empty();
-    }
-    for (const auto& node : needsRestart) {
-        const auto loadsChanges = [&](const Action& action) {
-            using enum FaultDefinition::Loads;
-            const auto loads = configurationLoadedBy(action.command);
-            return action.when.empty() && action.command.node == node.first &&
-                (loads == FilesAndFlags || (loads == Files && !node.second));
-        };
-        if (std::none_of(solution.begin() + position, solution.end(), loadsChanges))
-            add({.fault = node.second ? "restart" : "reload", .node = node.first, .otherNode = {}});
-    }
-    solution.insert(solution.begin() + position, own.begin(), own.end());
-    return solution;
-}
-
-} // namespace
 
 Resumer::Resumer(const SavedRun& run, const Exercise& exercise, Runner& runner, Solver& solver)
     : m_exercise(exercise)
@@ -70,14 +29,7 @@ Resumer::Resumer(const SavedRun& run, const Exercise& exercise, Runner& runner, 
     m_withholdsPoints = m_steps.size() == run.steps.size() && run.hasFailedWithEdits &&
         !run.hasEditsInFinishedSteps() && hasFinishedRepair;
     m_note = describeFiles(run);
-}
-
-bool Resumer::replaysOwnEdits(std::size_t step) const
-{
-    // A student who has made a repair ahead of its step has no edits in that step.
-    const auto hasEdits = [](const SavedStep& saved) { return !saved.edits.empty(); };
-    return !m_steps[step].solved && !m_steps[step].skipped &&
-        std::ranges::any_of(std::span(m_steps).first(step + 1), hasEdits);
+    m_plan = planReplay(exercise, m_steps, run.editsIncludeLoads);
 }
 
 std::string Resumer::describeFiles(const SavedRun& run) const
@@ -86,7 +38,8 @@ std::string Resumer::describeFiles(const SavedRun& run) const
         return I18n::tr(
             "The lab's solution has replaced your repair, which failed in this step. So this step earns no points.");
     for (std::size_t i = 0; i < m_steps.size(); ++i)
-        if (!m_steps[i].solved && !replaysOwnEdits(i) && std::ranges::any_of(m_exercise.steps[i].solve, isEditAction))
+        if (!m_steps[i].solved && !replaysOwnEdits(std::span(m_steps).first(i + 1)) &&
+            std::ranges::any_of(m_exercise.steps[i].solve, isEditAction))
             return I18n::tr(
                 "Your earlier changes to files and flags are not stored here, so the lab uses its own solution.");
     if (!run.openEdits.empty())
@@ -121,9 +74,7 @@ void Resumer::tick()
 void Resumer::replayStep(const SavedStep& saved)
 {
     m_isStepStarted = true;
-    auto actions = m_exercise.steps[m_nextStep].solve;
-    if (replaysOwnEdits(m_nextStep))
-        actions = withOwnEdits(std::move(actions), saved.edits);
+    auto actions = m_plan[m_nextStep];
     for (auto& action : actions) {
         const auto savedAnswer = saved.answers.find(action.id);
         if (action.kind == Action::Kind::Answer && savedAnswer != saved.answers.end() && !savedAnswer->second.empty())

@@ -28,13 +28,13 @@ public:
 private:
     void replayStep(const SavedStep& saved);
     void finish();
-    bool replaysOwnEdits(std::size_t step) const;
     std::string describeFiles(const SavedRun& run) const;
 
     const Exercise& m_exercise;
     Runner& m_runner;
     Solver& m_solver;
     std::vector<SavedStep> m_steps;
+    std::vector<std::vector<Action>> m_plan; ///< The actions that replay each of `m_steps`.
     std::size_t m_nextStep = 0;
     std::vector<int> m_hints; ///< Indices of the hints to show again after the replay.
     int m_hintCost = 0;

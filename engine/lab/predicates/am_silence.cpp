@@ -1,59 +1,42 @@
-// The predicate `am.silence: {at, match, covers, state, origin, equal_on, count, exactly}`: true if an Alertmanager has
-// a matching silence.
+// The predicate `am.silence: {at, match, covers, covers_any, state, origin, equal_on, count, exactly}`: true if an
+// Alertmanager has a matching silence.
 
 #include "host/vocabulary.h"
+#include "lab/evidence/silence_effect.h"
 #include "lab/predicates/api_responses.h"
 #include "lab/predicates/per_node_predicate.h"
 #include "lab/predicates/table.h"
-#include "model/matcher.h"
+
+#include <algorithm>
 
 namespace halab::lab {
 
 namespace {
 
-/// Returns true if a silence's `matchers` include an = or =~ matcher for every label name and value in `wanted`.
-/// Regular expressions are compared as text, not evaluated.
-bool hasMatchers(
-    const json::Value& matchers, const std::map<std::string, std::string>& wanted, const Evidence& evidence)
+SilenceEffect::LabelValues resolveLabelValues(SilenceEffect::LabelValues labels, const Evidence& evidence)
 {
-    for (const auto& [name, text] : wanted) {
-        const auto value = resolveValue(text, evidence).value_or(text);
-        bool found = false;
-        for (std::size_t i = 0; i < matchers.size(); ++i) {
-            const auto& matcher = matchers.at(i);
-            found = found ||
-                (matcher["name"].text() == name && matcher["value"].text() == value && matcher["isEqual"].boolOr(true));
-        }
-        if (!found)
-            return false;
-    }
-    return true;
+    for (auto& [name, value] : labels)
+        value = resolveValue(value, evidence).value_or(value);
+    return labels;
 }
 
-Result<model::Matcher> matcherFromJson(const json::Value& object)
+/// Parses the value of `covers_any`, a list of label maps.
+std::vector<SilenceEffect::LabelValues> readCoveredAlerts(const yaml::Node& list, Reading& reading)
 {
-    using Type = model::Matcher::Type;
-    const bool isRegex = object["isRegex"].boolOr(false);
-    const auto positive = isRegex ? Type::Regex : Type::Equal, negative = isRegex ? Type::NotRegex : Type::NotEqual;
-    return model::Matcher::make(
-        object["isEqual"].boolOr(true) ? positive : negative, object["name"].text(), object["value"].text());
-}
-
-/// Returns true if `matchers` would silence an alert with exactly these labels. Unlike hasMatchers(), this evaluates
-/// the matchers.
-bool matchersCoverLabels(
-    const json::Value& matchers, const std::map<std::string, std::string>& labels, const Evidence& evidence)
-{
-    for (std::size_t i = 0; i < matchers.size(); ++i) {
-        const auto matcher = matcherFromJson(matchers.at(i));
-        if (!matcher)
-            return false;
-        const auto label = labels.find(matcher->name());
-        const auto text = label == labels.end() ? std::string() : label->second;
-        if (!matcher->matches(std::string_view(resolveValue(text, evidence).value_or(text))))
-            return false;
+    constexpr std::size_t alertsMax = 50;
+    std::vector<SilenceEffect::LabelValues> out;
+    const auto isLabelMap = [](const yaml::Node& item) { return item.kind == yaml::Node::Kind::Map; };
+    if (list.items.empty() || list.items.size() > alertsMax || !std::ranges::all_of(list.items, isLabelMap)) {
+        reading.complain(list, "“covers_any” must be a list of 1 to " + std::to_string(alertsMax) + " maps of labels");
+        return out;
     }
-    return true;
+    for (const auto& item : list.items) {
+        auto& labels = out.emplace_back();
+        MapReader fields(item, "an alert's labels", reading);
+        for (const auto& member : item.members)
+            fields.string(member.key.scalar, labels[member.key.scalar]);
+    }
+    return out;
 }
 
 /// Estimates from the trace when the silence reached `state` on `node`. Uses the silence's last event for "expired",
@@ -85,6 +68,8 @@ public:
         readNodes(fields);
         fields.stringMap("match", m_match);
         fields.stringMap("covers", m_coveredLabels);
+        if (const auto* alerts = fields.optional("covers_any"))
+            m_anyCoveredAlerts = readCoveredAlerts(*alerts, reading);
         fields.choice("state", m_state, {"active", "pending", "expired"});
         fields.string("origin", m_originNode);
         fields.strings("equal_on", m_equalOn);
@@ -123,13 +108,19 @@ private:
         return m_count.isSet() ? m_count.evaluate(count, *response) : PredicateResult::no();
     }
 
+    bool hasWantedEffect(const SilenceEffect& effect, const Evidence& evidence) const
+    {
+        const auto selects = [&](const auto& label) { return effect.selects(label.first, label.second); };
+        const auto mutes = [&](const auto& alert) { return effect.mutes(resolveLabelValues(alert, evidence)); };
+        return std::ranges::all_of(resolveLabelValues(m_match, evidence), selects) &&
+            (m_coveredLabels.empty() || mutes(m_coveredLabels)) &&
+            (m_anyCoveredAlerts.empty() || std::ranges::any_of(m_anyCoveredAlerts, mutes));
+    }
+
     bool matchesSilence(const json::Value& silence, const Evidence& evidence) const
     {
-        if (!hasMatchers(silence["matchers"], m_match, evidence))
-            return false;
-        if (!m_coveredLabels.empty() && !matchersCoverLabels(silence["matchers"], m_coveredLabels, evidence))
-            return false;
-        if (!m_state.empty() && silence["status"]["state"].text() != m_state)
+        if ((!m_state.empty() && silence["status"]["state"].text() != m_state) ||
+            !hasWantedEffect(SilenceEffect::fromApi(silence), evidence))
             return false;
         if (m_originNode.empty())
             return true;
@@ -158,7 +149,8 @@ private:
         return equal;
     }
 
-    std::map<std::string, std::string> m_match, m_coveredLabels;
+    SilenceEffect::LabelValues m_match, m_coveredLabels;
+    std::vector<SilenceEffect::LabelValues> m_anyCoveredAlerts;
     std::string m_state, m_originNode;
     /// Nodes that must have an identical silence.
     std::vector<std::string> m_equalOn;

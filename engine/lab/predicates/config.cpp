@@ -8,12 +8,14 @@
 #include "cluster/nodes/kinds.h"
 #include "exercise/documents.h"
 #include "exercise/substitute.h"
+#include "host/kernel/aliases.h"
 #include "host/vocabulary.h"
 #include "lab/predicates/in_use.h"
 #include "lab/predicates/per_node_predicate.h"
 #include "lab/predicates/table.h"
 
 #include <algorithm>
+#include <cstdint>
 #include <functional>
 #include <optional>
 #include <set>
@@ -71,12 +73,26 @@ Result<Url> parseConfiguredAddress(const std::string& text)
     return parseUrl(text.find("://") == std::string::npos ? "http://" + text : text);
 }
 
+/// Returns true if `port` of localhost leads to `destination`, as the address on a node's card does.
+bool isPublishedAt(std::uint16_t port, const Url& destination, const Evidence& evidence)
+{
+    const auto* node = evidence.exercise().node(destination.host);
+    if (node == nullptr) // the check itself asks for localhost
+        return kernel::HostAliasTable::isLocalhost(destination.host) && port == destination.port;
+    const auto published = node->publish.find(destination.port);
+    return evidence.hasSockets() && published != node->publish.end() && published->second == port;
+}
+
 /// Returns true if `address` leads to the node and port of `destination`. The IP address of an Alertmanager is known
 /// from its last join, so this also works for a node that is down, and in a recording.
 bool addressReaches(const std::string& address, const Url& destination, const Evidence& evidence)
 {
     const auto url = parseConfiguredAddress(address);
-    if (!url || url->scheme != destination.scheme || url->portOrDefault() != destination.port)
+    if (!url || url->scheme != destination.scheme)
+        return false;
+    if (kernel::HostAliasTable::isLocalhost(url->host))
+        return isPublishedAt(url->portOrDefault(), destination, evidence);
+    if (url->portOrDefault() != destination.port)
         return false;
     if (url->host == destination.host)
         return true;

@@ -46,6 +46,7 @@ public:
     /// and flags.
     const std::vector<LintFinding>* linted() override { return m_run.linted(); }
     double speed() const override;
+    bool hasSockets() const override { return m_run.hasSockets(); }
     bool tells(std::string_view kind) const override { return m_run.tells(kind); }
     std::optional<std::string> role(const std::string& name) const override;
 

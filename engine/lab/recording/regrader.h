@@ -50,6 +50,7 @@ private:
     bool isGuest(const std::string& address) const override;
     const std::vector<LintFinding>* linted() override { return m_linted.findingsFor(m_exercise.nodes); }
     double speed() const override;
+    bool hasSockets() const override { return m_recording.lab.runtime != "simulated"; }
     bool tells(std::string_view kind) const override
     {
         return m_recording.lab.runtime != "binaries" || isToldByPrograms(kind);

@@ -7,8 +7,6 @@
 #include "drill/scenario.h"
 #include "exercise/substitute.h"
 #include "exercise/vocabulary.h"
-#include "host/address.h"
-#include "host/network.h"
 #include "lab/runner/lab_drill_cache.h"
 
 #include <algorithm>
@@ -65,20 +63,6 @@ std::vector<NodeSpec> withOriginalIntervals(std::vector<NodeSpec> nodes)
                     !original.empty() && parseDuration(globalSetting(text, key)).value_or(intervalMin) < intervalMin)
                     text = substituteScalar(text, "global." + key, original).value_or(text);
     return nodes;
-}
-
-/// Replaces each IPv4 address of a node that has a port in `text` with the node's name, because the nodes of a copy get
-/// other addresses.
-void replaceNodeAddresses(std::string& text, const Exercise& exercise, const Network& network)
-{
-    for (auto colon = text.find(':', 1); colon != std::string::npos; colon = text.find(':', colon + 1)) {
-        const auto start = text.find_last_not_of("0123456789.", colon - 1) + 1;
-        const auto ip = IpAddress::parse(text.substr(start, colon - start));
-        if (const auto* node = ip ? exercise.node(network.nameOf({*ip, 0})) : nullptr) {
-            text.replace(start, colon - start, node->name);
-            colon = start + node->name.size();
-        }
-    }
 }
 
 /// Returns the cluster to drill. Gossip and probe intervals below one second return to their defaults, to save time.
@@ -183,14 +167,8 @@ DrillActionRunner::DrillActionRunner(
     , m_onDone(std::move(done))
 {
     Exercise copy = exercise;
-    for (NodeSpec& node : copy.nodes) {
+    for (NodeSpec& node : copy.nodes)
         node.start = (node.start || request.startsAllNodes) && std::ranges::count(request.omittedNodes, node.name) == 0;
-        for (auto& [path, text] : node.files)
-            replaceNodeAddresses(text, exercise, host.network());
-        for (auto& argument : node.arguments)
-            if (argument.starts_with("--cluster.peer="))
-                replaceNodeAddresses(argument, exercise, host.network());
-    }
     if (request.scriptedTrials.empty() || !request.trials.empty())
         m_drill = std::make_unique<drill::Drill>(makeDrillCopy(copy), drillOptionsOf(request));
     for (const auto& trial : request.scriptedTrials)

@@ -37,7 +37,7 @@ Runner::Runner(const Exercise& exercise, RunnerOptions options, Evidence& eviden
 
 bool Runner::applies(const Check& check) const
 {
-    if (check.skipHeadless && m_options.headless)
+    if (m_options.headless ? check.skipHeadless : check.isOnlyHeadless)
         return false;
     return check.runtimes.empty() || runsOn(check.runtimes, m_options.runtime);
 }

@@ -4,8 +4,10 @@
 #include "base/json.h"
 #include "base/i18n.h"
 #include "cluster/nodes/faults.h"
+#include "cluster/nodes/live_addresses.h"
 #include "exercise/question.h"
 #include "exercise/snapshot.h"
+#include "lab/evidence/silence_effect.h"
 #include "lab/loading/theory.h"
 #include "lab/runner/drill_action_runner.h"
 #include "lab/runner/runner.h"
@@ -163,6 +165,7 @@ void Solver::run(const Action& action)
     const auto& node = *resolved;
     switch (action.kind) {
     case K::Fault: return done(perform(action));
+    case K::Load: return whenSettled(action.command.node, [this, command = action.command] { load(command); });
     case K::SilenceCreate: return createSilence(action, node);
     case K::SilenceExpire: return expireSilence(action, node);
     case K::SilencesSave:
@@ -180,10 +183,30 @@ void Solver::run(const Action& action)
     case K::Round: m_session.beginRound(action.id, action.value); return next();
     case K::Play: return done(m_session.play());
     case K::Drill:
-        m_drill = std::make_shared<DrillActionRunner>(
-            m_session.exercise(), action.drill, *m_session.world().host("student"), [this] { next(); });
+        m_drill = std::make_shared<DrillActionRunner>(withNamesForLiveAddresses(m_session.exercise(), m_session.world()),
+            action.drill, *m_session.world().host("student"), [this] { next(); });
         return;
     }
+}
+
+void Solver::whenSettled(const std::string& node, std::function<void()> then, Duration waited)
+{
+    constexpr Duration pollInterval = std::chrono::milliseconds{100}, waitMax = std::chrono::minutes{3};
+    const auto state = m_runner.evidence().state(node);
+    if (waited >= waitMax || (state != NodeState::Stopping && state != NodeState::Starting && state != NodeState::Settling))
+        return then();
+    m_timer = m_clock.after(pollInterval,
+        [this, node, then = std::move(then), waited = waited + pollInterval] { whenSettled(node, then, waited); });
+}
+
+void Solver::load(LabCommand command)
+{
+    if (configurationLoadedBy(command) == FaultDefinition::Loads::FilesAndFlags &&
+        m_runner.evidence().state(command.node) == NodeState::Failed)
+        command.fault = "start";
+    // A stopped node refuses, and loads everything at its next start. A start may fail, as it did for the student.
+    (void)m_session.perform(command, m_by);
+    whenSettled(command.node, [this] { next(); });
 }
 
 /// "first" and "second" are places of nodes; in an answer or a label they are words.
@@ -292,20 +315,19 @@ void Solver::expireSilence(const Action& action, const std::string& node)
 void Solver::expireFirstMatch(const std::string& node, const std::map<std::string, std::string>& wanted, const http::Response& list)
 {
     const auto silences = json::parse(list.body).value_or(json::Value{});
-    for (std::size_t i = 0; i < silences.size(); ++i) {
-        const auto& silence = silences.at(i);
-        std::size_t found = 0;
-        for (std::size_t m = 0; m < silence["matchers"].size(); ++m) {
-            const auto& matcher = silence["matchers"].at(m);
-            const auto entry = wanted.find(matcher["name"].text());
-            found += entry != wanted.end() && valueOf(entry->second) == matcher["value"].text();
+    // A silence with exactly these matchers comes before a wider one that also selects the labels.
+    for (const auto fits : {&SilenceEffect::spells, &SilenceEffect::selects}) {
+        for (std::size_t i = 0; i < silences.size(); ++i) {
+            const auto& silence = silences.at(i);
+            const auto effect = SilenceEffect::fromApi(silence);
+            const auto hasLabel = [&](const auto& label) { return (effect.*fits)(label.first, valueOf(label.second)); };
+            if (silence["status"]["state"].text() == "expired" || !std::ranges::all_of(wanted, hasLabel))
+                continue;
+            http::Request request;
+            request.method = "DELETE";
+            request.path = "/api/v2/silence/" + silence["id"].text();
+            return send(node, std::move(request));
         }
-        if (found != wanted.size() || silence["status"]["state"].text() == "expired")
-            continue;
-        http::Request request;
-        request.method = "DELETE";
-        request.path = "/api/v2/silence/" + silence["id"].text();
-        return send(node, std::move(request));
     }
     giveUp(node + " has no active silence to expire");
 }

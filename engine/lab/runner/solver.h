@@ -57,6 +57,9 @@ private:
     /// Sends, and goes on when the answer is 200.
     void send(const std::string& node, http::Request request);
     void expireFirstMatch(const std::string& node, const std::map<std::string, std::string>& wanted, const http::Response& list);
+    /// Calls `then` once `node` is neither stopping nor starting, or has taken too long.
+    void whenSettled(const std::string& node, std::function<void()> then, Duration waited = {});
+    void load(LabCommand command); ///< Performs an Action::Kind::Load.
     void waitFor(const std::string& check);
     void giveUp(std::string why);
     void done(Status status);

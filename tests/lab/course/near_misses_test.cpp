@@ -37,6 +37,7 @@ struct NearMiss {
     std::vector<std::string> mustStayOpen;
     std::vector<std::string> mustPass; ///< IDs of checks that must pass with full points
     std::string expectedGuideText; ///< Text that the exercise guide must show at the end of the test case.
+    std::string silence; ///< How its silence differs from the solution's: too_wide, too_narrow or respelled.
 };
 
 NearMiss parseNearMiss(const halab::yaml::Node& node, halab::lab::Reading& context)
@@ -53,6 +54,7 @@ NearMiss parseNearMiss(const halab::yaml::Node& node, halab::lab::Reading& conte
     if (!fields.strings("ticks", out.mustPass))
         fields.required("not");
     fields.strings("not", out.mustStayOpen);
+    fields.choice("silence", out.silence, {"too_wide", "too_narrow", "respelled"});
     fields.string("says", out.expectedGuideText);
     fields.finish();
     return out;
@@ -128,6 +130,17 @@ bool hasFailedGuard(const Session& session)
     const auto& step = session.exercise().steps.at(std::size_t(session.runner().currentStep()));
     return std::ranges::any_of(step.checks, [&](const halab::lab::Check& check) {
         return check.guard && session.runner().judge(check.id)->verdict() == ExerciseVerdict::Fail;
+    });
+}
+
+/// Returns true if the student creates or ends a silence in `step`, or may do so in a challenge.
+bool isSilenceStep(const halab::lab::Step& step)
+{
+    using enum halab::lab::Action::Kind;
+    if (step.challenge)
+        return std::ranges::count(step.challenge->only, halab::lab::Challenge::silence) > 0;
+    return std::ranges::any_of(step.solve, [](const halab::lab::Action& action) {
+        return action.kind == SilenceCreate || action.kind == SilenceExpire || action.kind == SilencesImport;
     });
 }
 
@@ -262,6 +275,28 @@ private Q_SLOTS:
                     if (!isLesson)
                         halab::test::verifyInFork([&] { verifyCheckStaysOpen(run, step.id, check.id, blocker); });
                 }
+            }
+        }
+    }
+
+    void everySilenceStepHasThreeKindsOfCase_data() { addLabRows(); }
+    static void everySilenceStepHasThreeKindsOfCase()
+    {
+        QFETCH(const QString, lab);
+        const auto machine = halab::makeMachineHost();
+        const auto exercise = halab::lab::loadExercise(machine->host().disk(), lab.toStdString(), "classroom");
+        QVERIFY(exercise);
+        const auto misses = loadNearMisses(exercise->id);
+        for (const auto& step : exercise->steps) {
+            if (!isSilenceStep(step) || exercise->incident)
+                continue;
+            for (const std::string kind : {"too_wide", "too_narrow", "respelled"}) {
+                const auto isOfKind = [&](const NearMiss& miss) {
+                    return miss.step == step.id && miss.silence == kind &&
+                        miss.mustStayOpen.empty() == (kind == "respelled");
+                };
+                QVERIFY2(
+                    std::ranges::any_of(misses, isOfKind), (step.id + " has no case “silence: " + kind + "”").c_str());
             }
         }
     }

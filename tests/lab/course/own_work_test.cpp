@@ -1,11 +1,19 @@
 // Leaves and continues each repair step after a right and a wrong repair that differ from the lab's solution. Files and
 // verdict must be as without the break. HALAB_SEED selects the edit that the wrong repair spoils.
+//
+// Also plays each lab with random harmless flags, restarts and drafts, and compares what the nodes have loaded after a
+// break.
 
 #include "cluster/nodes/faults.h"
+#include "host/vocabulary.h"
 #include "lab/pilot/lesson_controller.h"
 #include "lab/solved_labs.h"
 #include "lab/student_script.h"
 #include "support/registry.h"
+
+#include <QRegularExpression>
+
+#include <optional>
 
 using namespace std::chrono_literals;
 namespace lt = halab::test::lab;
@@ -23,6 +31,8 @@ class OwnWorkTest : public QObject {
             auto options = lt::courseLabOptions(lab.section(u'/', -1));
             options.resume = saved;
             controller.open(options);
+            for (const auto* kind : {halab::kind::nodeStarted, halab::kind::configReloaded})
+                run().world().trace().subscribe([this](const halab::Event& event) { noteLoad(event); }, kind);
             run().world().runUntil([&] { return run().runner().isReady() && !run().isResuming(); }, 1h);
             controller.processRequests();
         }
@@ -50,6 +60,23 @@ class OwnWorkTest : public QObject {
             return out;
         }
 
+        /// Collects the marks of makeDetour() in what a node has just loaded.
+        void noteLoad(const halab::Event& event)
+        {
+            static const QRegularExpression mark(QStringLiteral(R"(draft-\d+)"));
+            const auto settings = run().settings(event.node);
+            std::string text;
+            for (const auto& file : settings.files)
+                text += file.text;
+            if (event.kind == halab::kind::nodeStarted)
+                for (const auto& flag : settings.flags)
+                    text += flag;
+            for (const auto& found : mark.globalMatch(QString::fromStdString(text)))
+                if (!loadedDrafts.contains(found.captured()))
+                    loadedDrafts << found.captured();
+        }
+
+        mutable QStringList loadedDrafts; ///< In the order in which the nodes have first loaded them.
         halab::lab::LessonController controller{*this};
     };
 
@@ -104,7 +131,142 @@ class OwnWorkTest : public QObject {
             QVERIFY(!second.run().world().runUntil([&] { return second.run().runner().currentStep() != index; }, 20s));
     }
 
+    /// Changes a flag of an Alertmanager or a file of a Prometheus without an effect, and marks the change with
+    /// `number`. Then reloads the node, restarts it, or does nothing. Unless `mayStayDraft`, the node loads the change.
+    static void makeDetour(halab::lab::Session& run, halab::Random& random, int number, bool mayStayDraft)
+    {
+        using halab::lab::NodeKind;
+        auto servers = run.exercise().nodes;
+        std::erase_if(servers, [&](const halab::lab::NodeSpec& node) {
+            return (node.kind != NodeKind::Alertmanager && (node.kind != NodeKind::Prometheus || node.files.empty())) ||
+                run.runner().evidence().state(node.name) != halab::lab::NodeState::Running;
+        });
+        if (servers.empty())
+            return;
+        const auto& node = servers[random.below(servers.size())];
+        const auto mark = "draft-" + std::to_string(number);
+        halab::lab::LabCommand edit{.fault = "config.set", .node = node.name, .otherNode = {}};
+        if (node.kind == NodeKind::Alertmanager) {
+            edit.fault = "args.set";
+            edit.flags = {{"web.external-url", {"http://" + mark}}};
+        } else {
+            edit.file = node.files.begin()->first;
+            edit.text = node.files.begin()->second + "\n# " + mark + "\n";
+        }
+        QVERIFY(run.perform(edit, halab::lab::Actor::Student));
+        const bool reloads = random.below(3) == 0, isLoaded = reloads && edit.flags.empty();
+        if (reloads)
+            (void)lt::act(run, "reload", node.name);
+        const bool restarts = !isLoaded && (!mayStayDraft || random.below(4) == 0);
+        if (restarts)
+            (void)lt::act(run, "restart", node.name);
+        if (restarts || reloads)
+            run.world().runUntil([] { return false; }, 5s);
+    }
+
+    static bool hasRepair(const halab::lab::Step& step)
+    {
+        return !step.challenge &&
+            std::ranges::any_of(step.solve, halab::lab::changesConfiguration, &halab::lab::Action::command);
+    }
+
+    /// What a student had at the end of a step.
+    struct Progress {
+        SavedRun saved;
+        QStringList loadedDrafts, filesAndFlags;
+    };
+
+    /// Plays from the step `firstRepair` on with detours, until one of them spoils a step or the last step begins.
+    /// Returns std::nullopt if they spoil the first.
+    static std::optional<Progress> playWithDetours(
+        const QString& lab, const std::string& firstRepair, halab::Random& random)
+    {
+        const Sitting sitting(lab);
+        auto& run = sitting.run();
+        std::optional<Progress> out;
+        int number = 0;
+        const bool restartsByItself =
+            std::ranges::count(run.exercise().nodes, halab::lab::NodeKind::Kubernetes, &halab::lab::NodeSpec::kind) > 0;
+        for (lt::advanceToStep(run, firstRepair); run.runner().step() != &run.exercise().steps.back();) {
+            const auto* step = run.runner().step();
+            for (int i = hasRepair(*step) ? 3 : 1; i > 0; --i)
+                makeDetour(run, random, ++number, !hasRepair(*step) && !restartsByItself);
+            auto actions = step->solve;
+            std::erase_if(
+                actions, [](const auto& action) { return action.kind == halab::lab::Action::Kind::RunUntil; });
+            if (run.runner().step() == step)
+                (void)lt::performAsStudent(run, actions);
+            if (!run.world().runUntil([&] { return run.runner().step() != step; }, 90s) || run.runner().isFinished())
+                break;
+            if (auto saved = sitting.leave(); saved.openEdits.empty())
+                out = {.saved = std::move(saved),
+                    .loadedDrafts = sitting.loadedDrafts,
+                    .filesAndFlags = sitting.filesAndFlags()};
+        }
+        return out;
+    }
+
 private Q_SLOTS:
+    static void repeatsLoadsInTheirOrder_data() { lt::addSweptLabAndTimingRows(); }
+    static void repeatsLoadsInTheirOrder()
+    {
+        QFETCH(const QString, lab);
+        halab::Random random(qEnvironmentVariable("HALAB_SEED", "1").toULongLong());
+        const auto solved = lt::openSimulated(lab, "classroom");
+        const auto& steps = solved->exercise().steps;
+        const auto repair = std::ranges::find_if(steps, hasRepair);
+        if (steps.end() - repair < 2 || solved->exercise().incident)
+            return; // a finished exercise is not continued
+        std::optional<Progress> progress;
+        for (int attempt = 0; attempt < 5 && !progress; ++attempt)
+            progress = playWithDetours(lab, repair->id, random);
+        QVERIFY(progress);
+        auto saved = progress->saved;
+        for (int breaks = 0; breaks < 2; ++breaks) {
+            const Sitting next(lab, saved);
+            QCOMPARE(next.run().solveError(), "");
+            QCOMPARE(next.run().runner().currentStep(), int(progress->saved.steps.size()));
+            QCOMPARE(next.loadedDrafts.join(u' '), progress->loadedDrafts.join(u' '));
+            QCOMPARE(next.filesAndFlags(), progress->filesAndFlags);
+            saved = next.leave();
+            QCOMPARE(saved.score(), progress->saved.score());
+        }
+    }
+
+    static void loadsNoTypoThatStudentHasNotLoaded()
+    {
+        const Sitting first("half-a-reload");
+        const std::string edit = "{config.set: {node: alertmanager-2, file: /etc/alertmanager/config.yml, path: route.";
+        QVERIFY(lt::performAsStudent(first.run(),
+            "{args.set: {node: alertmanager-2, args: {log.level: debug}}}, " + edit +
+                "group_by, value: '[alertname, job]'}}, {reload: alertmanager-2}, {config.set: {node: alertmanager-1, "
+                "file: /etc/alertmanager/config.yml, path: route.receiver, value: draft-1}}"));
+        QVERIFY(first.run().world().runUntil([&] { return first.run().runner().currentStep() == 1; }, 1min));
+        const Sitting second("half-a-reload", first.leave());
+        QCOMPARE(second.run().runner().currentStep(), 1);
+        QCOMPARE(second.loadedDrafts, QStringList());
+        QCOMPARE(second.filesAndFlags(), first.filesAndFlags());
+        QVERIFY(second.run().runner().evidence().events().of(halab::kind::nodeStopped).empty());
+    }
+
+    /// Release 1.5 saved the edits without the reloads and restarts.
+    static void continuesEditsOfEarlierRelease()
+    {
+        const QString lab = "half-a-reload";
+        const auto progress =
+            halab::lab::parseSavedRun(R"({"timing":"classroom","seed":1,"steps":[{"id":"half","points":{"c1":10}}]})");
+        const auto saved = halab::lab::journal::withPrivateEdits(progress.value(),
+            R"({"halab_journal":1,"resume":{"timing":"classroom","seed":1,"steps":[{"id":"half","points":{"c1":10},)"
+            R"("edits":[{"fault":"args.set","node":"alertmanager-2","flags":{"web.external-url":["http://draft-1"]}},)"
+            R"({"fault":"config.set","node":"alertmanager-2","file":"/etc/alertmanager/config.yml",)"
+            R"("path":"route.group_by","text":"[alertname, job]"}]}]}})");
+        QVERIFY(saved.hasEdits());
+        const Sitting second(lab, saved);
+        QCOMPARE(second.run().runner().currentStep(), 1);
+        QCOMPARE(second.run().runner().score(), 10);
+        QCOMPARE(second.loadedDrafts, QStringList{"draft-1"});
+    }
+
     static void continuesWithOwnEdits_data() { lt::addSweptLabAndTimingRows(); }
     static void continuesWithOwnEdits()
     {

@@ -86,3 +86,63 @@
   do: [{restart: prometheus-1}, {wait: 3s}, {kill: alertmanager-2}, {kill: alertmanager-1}]
   for: 5s
   ticks: [c10]
+- step: silence
+  name: every app with a suffix is silenced
+  silence: too_wide
+  do:
+    - silence.create: {at: alertmanager-1, matchers: '{instance=~"app-.*"}'}
+  for: 5s
+  not: [c1]
+  says: of other machines
+- step: silence
+  name: only one app is let through
+  silence: too_wide
+  do:
+    - silence.create: {at: alertmanager-1, matchers: '{alertname="AppDown", instance!="app:8080"}'}
+  for: 5s
+  not: [c1]
+  says: of other machines
+- step: silence
+  name: the silence asks for another severity
+  silence: too_narrow
+  do:
+    - silence.create: {at: alertmanager-1, matchers: '{instance="app-old:8080", severity="warning"}'}
+  for: 5s
+  not: [c1]
+- step: silence
+  name: any port of the old app
+  silence: respelled
+  do:
+    - silence.create: {at: alertmanager-1, matchers: '{alertname=~"App.*", instance=~"app-old:[0-9]+"}'}
+  for: 10s
+  ticks: [c1]
+- step: restore
+  name: every app with a suffix is silenced
+  silence: too_wide
+  do:
+    - silence.create: {at: alertmanager-1, matchers: '{instance=~"app-.*"}'}
+  for: 5s
+  not: [c7]
+  says: of other machines
+- step: restore
+  name: only one app is let through
+  silence: too_wide
+  do:
+    - silence.create: {at: alertmanager-1, matchers: '{alertname="AppDown", instance!="app:8080"}'}
+  for: 5s
+  not: [c7]
+  says: of other machines
+- step: restore
+  name: the silence asks for another severity
+  silence: too_narrow
+  do:
+    - silence.create: {at: alertmanager-1, matchers: '{instance="app-old:8080", severity="warning"}'}
+  for: 5s
+  not: [c7]
+- step: restore
+  name: any port of the old app
+  silence: respelled
+  do:
+    - silence.create: {at: alertmanager-1, matchers: '{alertname=~"App.*", instance=~"app-old:[0-9]+"}'}
+  for: 10s
+  ticks: [c7, c8]

@@ -120,3 +120,26 @@
   for: 10s
   not: [c7]
   says: has not found alertmanager-3
+- step: silence
+  name: all alerts but the firing one are silenced
+  silence: too_wide
+  do:
+    - silence.create: {at: alertmanager-2, matchers: '{alertname=~"[B-Z].*"}'}
+  for: 3s
+  not: [c1]
+  says: hides other alerts
+- step: silence
+  name: the silence also names a job
+  silence: too_narrow
+  do:
+    - silence.create: {at: alertmanager-2, matchers: '{alertname="Backup", job="db"}'}
+  for: 3s
+  not: [c1]
+  says: only some Backup alerts
+- step: silence
+  name: a regular expression
+  silence: respelled
+  do:
+    - silence.create: {at: alertmanager-2, matchers: '{alertname=~"[Bb]ackup.*"}'}
+  for: 3s
+  ticks: [c1]

@@ -133,3 +133,50 @@
   for: 3s
   not: [alive]
   says: also covers CanaryDown
+- step: goal
+  name: a regular expression for every alert
+  silence: too_wide
+  do:
+    - silence.create: {at: alertmanager-1, matchers: '{alertname=~".+"}'}
+  for: 3s
+  not: [alive]
+  says: also covers CanaryDown
+- step: goal
+  name: the silence misses the symptom
+  silence: too_narrow
+  do:
+    - silence.create: {at: alertmanager-1, matchers: '{alertname="NoOrders", instance="shop"}'}
+    - wait: 1s
+    - args.set: {node: alertmanager-1, args: {like: "0.33"}}
+    - restart: alertmanager-1
+    - wait: 4s
+    - args.set: {node: alertmanager-2, args: {like: "0.33"}}
+    - restart: alertmanager-2
+    - wait: 4s
+    - args.set: {node: alertmanager-3, args: {like: "0.33"}}
+    - restart: alertmanager-3
+    - wait: 4s
+  for: 15s
+  not: [upgraded, alive]
+  says: sent NoOrders
+- step: goal
+  name: the symptom is silenced by a regular expression
+  silence: respelled
+  do:
+    - silence.create: {at: alertmanager-1, matchers: '{alertname=~"No.*"}'}
+    - wait: 1s
+    - args.set: {node: alertmanager-1, args: {like: "0.33"}}
+    - restart: alertmanager-1
+    - wait: 4s
+    - args.set: {node: alertmanager-2, args: {like: "0.33"}}
+    - restart: alertmanager-2
+    - wait: 4s
+    - args.set: {node: alertmanager-3, args: {like: "0.33"}}
+    - restart: alertmanager-3
+    - wait: 4s
+    - wait: 15s
+    - silence.expire: {at: alertmanager-1, match: {alertname: "No.*"}}
+    - wait: 1s
+    - play: {}
+  for: 25s
+  ticks: [upgraded, alive, survives]

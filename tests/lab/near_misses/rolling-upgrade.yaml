@@ -106,3 +106,8 @@
   for: 5s
   not: [still-survives]
   says: Without a delay that is long enough
+- step: second
+  name: a silence holds PageSlow back instead of the inhibition
+  do: [{silence.create: {at: alertmanager-2, match: {severity: warning}}}, {stop: app-2}]
+  not: [c5]
+  says: cannot see the inhibition

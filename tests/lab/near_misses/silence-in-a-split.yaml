@@ -81,3 +81,57 @@
     - stop: app
   for: 15s
   ticks: [made, c2, c2b]
+- step: cut
+  name: everything that pages is silenced
+  silence: too_wide
+  do:
+    - partition: {a: alertmanager-1, b: alertmanager-2}
+    - silence.create: {at: alertmanager-2, matchers: '{severity="page"}'}
+  for: 3s
+  not: [made]
+  says: other machines
+- step: cut
+  name: the instance lacks its port
+  silence: too_narrow
+  do:
+    - partition: {a: alertmanager-1, b: alertmanager-2}
+    - silence.create: {at: alertmanager-2, matchers: '{alertname="AppDown", instance="app"}'}
+  for: 3s
+  not: [made]
+  says: does not match
+- step: cut
+  name: the silence names the job
+  silence: respelled
+  do:
+    - partition: {a: alertmanager-1, b: alertmanager-2}
+    - silence.create: {at: alertmanager-2, matchers: '{job="app"}'}
+  for: 3s
+  ticks: [made]
+- step: expire
+  name: a silence for the whole job is left
+  silence: too_wide
+  do:
+    - silence.create: {at: alertmanager-1, matchers: '{job="app"}'}
+    - silence.expire: {at: alertmanager-1, match: {alertname: AppDown}}
+  for: 20s
+  not: [c6]
+  says: is still active
+- step: expire
+  name: a silence for this one instance is left
+  silence: too_narrow
+  do:
+    - silence.create: {at: alertmanager-1, matchers: '{alertname=~"App.*", instance="app:8080"}'}
+    - silence.expire: {at: alertmanager-1, match: {alertname: AppDown}}
+  for: 20s
+  not: [c6]
+  says: is still active
+- step: expire
+  name: a regular expression takes over, and is expired
+  silence: respelled
+  do:
+    - silence.create: {at: alertmanager-1, matchers: '{alertname=~"App.*"}'}
+    - silence.expire: {at: alertmanager-1, match: {alertname: AppDown}}
+    - wait: 1s
+    - silence.expire: {at: alertmanager-2, match: {alertname: "App.*"}}
+  for: 20s
+  ticks: [c6]

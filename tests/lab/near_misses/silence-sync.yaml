@@ -29,3 +29,134 @@
   for: 10s
   not: [c7]
   says: is active again
+- step: create
+  name: every alert is silenced
+  silence: too_wide
+  do:
+    - silence.create: {at: alertmanager-2, matchers: '{alertname=~".+"}'}
+  for: 8s
+  not: [c1]
+  says: hides other alerts
+- step: create
+  name: a silence for two jobs stands beside the right one
+  silence: too_wide
+  do:
+    - silence.create: {at: alertmanager-2, matchers: '{job=~"web|test"}'}
+    - silence.create: {at: alertmanager-2, matchers: '{alertname="InstanceDown"}'}
+  for: 8s
+  not: [c1]
+  says: hides other alerts
+- step: create
+  name: the silence also names an instance
+  silence: too_narrow
+  do:
+    - silence.create: {at: alertmanager-2, matchers: '{alertname="InstanceDown", instance="web-1"}'}
+  for: 8s
+  not: [c1]
+  says: only some of the servers
+- step: create
+  name: the silence covers only the first test alert
+  silence: too_narrow
+  do:
+    - silence.create: {at: alertmanager-2, matchers: '{alertname="InstanceDown", job="test"}'}
+  for: 8s
+  not: [c1]
+  says: only some of the servers
+- step: create
+  name: a regular expression
+  silence: respelled
+  do:
+    - silence.create: {at: alertmanager-2, matchers: '{alertname=~"Instance.*"}'}
+  for: 8s
+  ticks: [c1, c2]
+- step: create
+  name: a second matcher excludes only another job
+  silence: respelled
+  do:
+    - silence.create: {at: alertmanager-2, matchers: '{alertname=~"(?i)instancedown", job!="db"}'}
+  for: 8s
+  ticks: [c1, c2]
+- step: create
+  name: a wide silence is expired on the peer, and replaced
+  do:
+    - silence.create: {at: alertmanager-2, matchers: '{alertname=~".+"}'}
+    - wait: 8s
+    - silence.expire: {at: alertmanager-1, match: {alertname: InstanceDown}}
+    - wait: 8s
+    - silence.create: {at: alertmanager-2, matchers: '{alertname="InstanceDown"}'}
+    - wait: 3s
+    - answer: {id: how, value: gossip}
+    - wait: 3s
+    - silence.expire: {at: alertmanager-1, match: {alertname: InstanceDown}}
+  for: 8s
+  ticks: [c1, c2, c5, c6]
+- step: create
+  name: the wide one of two silences is expired
+  do:
+    - silence.create: {at: alertmanager-2, matchers: '{job=~".+"}'}
+    - silence.create: {at: alertmanager-2, matchers: '{alertname="InstanceDown"}'}
+    - wait: 8s
+    - silence.expire: {at: alertmanager-2, match: {job: web}}
+  for: 8s
+  ticks: [c1, c2]
+- step: look
+  name: the silence has ended before the test
+  do:
+    - silence.expire: {at: alertmanager-2, match: {alertname: InstanceDown}}
+    - wait: 1s
+    - play: {}
+    - wait: 1s
+    - answer: {id: how, value: gossip}
+  for: 8s
+  not: [scripted]
+  says: had no active silence
+- step: expire
+  name: a silence with a regular expression is left
+  silence: too_wide
+  do:
+    - silence.create: {at: alertmanager-2, matchers: '{alertname=~"Instance.*"}'}
+    - wait: 2s
+    - silence.expire: {at: alertmanager-1, match: {alertname: InstanceDown}}
+  for: 8s
+  not: [c6]
+  says: Another silence
+- step: expire
+  name: a silence for the whole job is left
+  silence: too_wide
+  do:
+    - silence.create: {at: alertmanager-2, matchers: '{job="web"}'}
+    - wait: 2s
+    - silence.expire: {at: alertmanager-1, match: {alertname: InstanceDown}}
+  for: 8s
+  not: [c6]
+  says: Another silence
+- step: expire
+  name: a silence for one server is left
+  silence: too_narrow
+  do:
+    - silence.create: {at: alertmanager-2, matchers: '{alertname=~"Instance.*", instance="web-1"}'}
+    - wait: 2s
+    - silence.expire: {at: alertmanager-1, match: {alertname: InstanceDown}}
+  for: 8s
+  not: [c6]
+  says: Another silence
+- step: create
+  name: a regular expression is expired
+  do:
+    - silence.create: {at: alertmanager-2, matchers: '{alertname=~"Instance.*"}'}
+    - wait: 3s
+    - answer: {id: how, value: gossip}
+    - wait: 1s
+    - silence.expire: {at: alertmanager-1, match: {alertname: InstanceDown}}
+  for: 8s
+  ticks: [c5, c6]
+- step: expire
+  name: a second silence with a regular expression is expired, too
+  silence: respelled
+  do:
+    - silence.create: {at: alertmanager-2, matchers: '{alertname=~"Instance.*"}'}
+    - wait: 2s
+    - silence.expire: {at: alertmanager-1, match: {alertname: InstanceDown}}
+    - silence.expire: {at: alertmanager-1, match: {alertname: "Instance.*"}}
+  for: 8s
+  ticks: [c5, c6]
