@@ -23,6 +23,8 @@ constexpr std::size_t stateRowsMax = 3, drawnNodesPerColumnMax = 4;
 
 QString sceneCardText(const SceneCard& card, const NodeCardState* state)
 {
+    if (!card.textWithoutLinks.isEmpty())
+        return card.textWithoutLinks;
     if (!card.secondTopic.isEmpty())
         return QStringLiteral("%1, %2; %3, %4")
             .arg(card.topics.last(), card.state.text, card.secondTopic, card.secondState.text);

@@ -128,6 +128,14 @@ template <class Replace> void replaceActionVariables(std::string& argument, cons
     }
 }
 
+/// Returns true if a step has the student draw a chart on the page *Expression*.
+bool drawsCharts(const Exercise& exercise)
+{
+    return std::ranges::any_of(exercise.steps, [](const Step& step) {
+        return !step.charts.empty() || std::ranges::count(findTextActions(step.text), "plot", &TextAction::verb) > 0;
+    });
+}
+
 /// Builds an instruction for the window in Markdown or as plain text.
 class WindowInstruction {
 public:
@@ -148,6 +156,8 @@ public:
         if (fault.targetsMachineOrZone())
             return isOpen ? phrase(I18n::tr("Right-click its frame and choose *%1*"), {label})
                           : phrase(I18n::tr("Right-click the frame of %1 and choose *%2*"), {targets, label});
+        if (fault.button == FaultDefinition::Button::None && !fault.isBasic)
+            return phrase(I18n::tr("Right-click %1 and choose *More faults*, then *%2*"), {targets, label});
         if (fault.button == FaultDefinition::Button::None)
             return phrase(I18n::tr("Right-click %1 and choose *%2*"), {targets, label});
         if (fault.button == FaultDefinition::Button::InEditor)
@@ -166,7 +176,9 @@ public:
 
     std::string forAction(const ActionDefinition& definition, const TextAction& action, const Exercise& exercise) const
     {
-        const auto text = I18n::tr(definition.windowText);
+        const auto text = action.verb == "query" && drawsCharts(exercise) // the page may still show a chart
+            ? I18n::tr(", open *Expression*, and choose *Table*")
+            : I18n::tr(definition.windowText);
         if (definition.arguments == ActionArguments::Step)
             return phrase(text, {playTitle(action.arguments.front(), exercise)});
         if (definition.arguments == ActionArguments::None || definition.arguments == ActionArguments::Free)

@@ -170,6 +170,7 @@ steps:
           - say: When worker-b is empty, {{do machine.uncordon worker-b}}.
 
   - id: apart
+    pane: low
     title: Give each pod its own node
     # [assign] "Types of inter-pod affinity and anti-affinity": a preferred rule that no machine meets gives way.
     # [pod] Only the preferred kind has weight and podAffinityTerm.
@@ -300,6 +301,7 @@ steps:
           - say: Wait until both nodes are upgraded and both pods are ready.
 
   - id: budget
+    pane: low
     title: Make the drain wait
     # [budget] "Specifying a PodDisruptionBudget"
     text: |-

@@ -160,14 +160,14 @@ texts:
 
       1. To test values first, {{do slider VALUE}}.
       2. Change one setting on each Alertmanager. Values below 20 seconds keep the test short.
-      3. For a longer `group_interval`, {{do edit NODE}}, and {{do reload NODE}}. Or, for a shorter `--cluster.peer-timeout`, {{do flag NODE cluster.peer-timeout=VALUE}}, and {{do restart NODE}}.
+      3. Either {{do edit NODE}}, raise `group_interval` in the file, and {{do reload NODE}}. Or {{do flag NODE cluster.peer-timeout=VALUE}}, lower `--cluster.peer-timeout`, and {{do restart NODE}}.
       4. {{do play repair}} to send the alert again.
     de: |-
       Ein kurzer Alarm soll zu einem „firing“ und einem „resolved“ führen.
 
       1. Um Werte erst zu testen, {{do slider VALUE}}.
       2. Ändere eine Einstellung auf jedem Alertmanager. Mit Werten unter 20 Sekunden bleibt der Test kurz.
-      3. Für ein längeres `group_interval`: {{do edit NODE}}, und {{do reload NODE}}. Oder für ein kürzeres `--cluster.peer-timeout`: {{do flag NODE cluster.peer-timeout=VALUE}}, und {{do restart NODE}}.
+      3. Entweder: {{do edit NODE}}, erhöhe `group_interval` in der Datei, und {{do reload NODE}}. Oder: {{do flag NODE cluster.peer-timeout=VALUE}}, verkürze `--cluster.peer-timeout`, und {{do restart NODE}}.
       4. {{do play repair}}, um den Alarm noch einmal zu senden.
   - en: The ghost is a matter of timing. One setting can prevent it.
     de: Der Geist ist eine Frage der Zeiten. Eine Einstellung kann ihn verhindern.

@@ -160,14 +160,14 @@ texts:
 
       1. To test values first, {{do slider VALUE}}.
       2. Change one setting on each Alertmanager. Values below 20 seconds keep the test short.
-      3. For a longer `group_interval`, {{do edit NODE}}, and {{do reload NODE}}. Or, for a shorter `--cluster.peer-timeout`, {{do flag NODE cluster.peer-timeout=VALUE}}, and {{do restart NODE}}.
+      3. Either {{do edit NODE}}, raise `group_interval` in the file, and {{do reload NODE}}. Or {{do flag NODE cluster.peer-timeout=VALUE}}, lower `--cluster.peer-timeout`, and {{do restart NODE}}.
       4. {{do play repair}} to send the alert again.
     fr: |-
       Une alerte brève doit donner un « firing » et un « resolved ».
 
       1. Pour tester d'abord des valeurs, {{do slider VALUE}}.
       2. Modifiez un réglage sur chaque Alertmanager. Avec moins de 20 secondes, le test reste court.
-      3. Pour un `group_interval` plus long, {{do edit NODE}}, et {{do reload NODE}}. Ou, pour un `--cluster.peer-timeout` plus court, {{do flag NODE cluster.peer-timeout=VALUE}}, et {{do restart NODE}}.
+      3. Soit {{do edit NODE}}, augmentez `group_interval` dans le fichier, et {{do reload NODE}}. Soit {{do flag NODE cluster.peer-timeout=VALUE}}, réduisez `--cluster.peer-timeout`, et {{do restart NODE}}.
       4. {{do play repair}} pour renvoyer l'alerte.
   - en: The ghost is a matter of timing. One setting can prevent it.
     fr: Le fantôme est une question de délais. Un seul réglage peut l'éviter.

@@ -179,7 +179,7 @@ steps:
 
       1. To test values first, {{do slider VALUE}}.
       2. Change one setting on each Alertmanager. Values below 20 seconds keep the test short.
-      3. For a longer `group_interval`, {{do edit NODE}}, and {{do reload NODE}}. Or, for a shorter `--cluster.peer-timeout`, {{do flag NODE cluster.peer-timeout=VALUE}}, and {{do restart NODE}}.
+      3. Either {{do edit NODE}}, raise `group_interval` in the file, and {{do reload NODE}}. Or {{do flag NODE cluster.peer-timeout=VALUE}}, lower `--cluster.peer-timeout`, and {{do restart NODE}}.
       4. {{do play repair}} to send the alert again.
     takeaway: The ghost is a matter of timing. One setting can prevent it.
     kind: repair

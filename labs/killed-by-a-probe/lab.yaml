@@ -183,6 +183,7 @@ steps:
       - {after: 45s, say: "{{do log kubernetes}}. Look for the line that ends with “will be restarted”."}
 
   - id: repair
+    pane: low
     title: Let it finish
     text: |-
       Your goal: the WAL replay can finish, even if it grows to a minute. Kubernetes must still end a hanging Prometheus within 40 seconds.

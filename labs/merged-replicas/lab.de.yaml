@@ -118,18 +118,18 @@ texts:
   - en: Move to VictoriaMetrics
     de: Zu VictoriaMetrics wechseln
   - en: |-
-      VictoriaMetrics keeps one sample per series and interval, here 2 seconds. The store imitates it with `--replicas=dedup`.
+      VictoriaMetrics keeps one sample per series and interval, here 2 seconds. The store imitates it with a flag.
 
-      1. {{do flag store replicas=dedup}}.
+      1. Set `--replicas` to `dedup`: {{do flag store replicas=dedup}}.
       2. {{do restart store}}.
       3. {{do query store up}}. How many series are there, and why?
       4. Set the wrong clock back to an offset of 0: {{do skew prometheus-2 0s}}.
 
       Your goal: both servers keep sending, and new samples form a single series. To change a server, {{do edit NODE}}. Afterwards, {{do reload NODE}}.
     de: |-
-      VictoriaMetrics behält einen Messwert pro Zeitreihe und Intervall, hier 2 Sekunden. Der Speicher ahmt das mit `--replicas=dedup` nach.
+      VictoriaMetrics behält einen Messwert pro Zeitreihe und Intervall, hier 2 Sekunden. Der Speicher ahmt das mit einem Flag nach.
 
-      1. {{do flag store replicas=dedup}}.
+      1. Setze `--replicas` auf `dedup`: {{do flag store replicas=dedup}}.
       2. {{do restart store}}.
       3. {{do query store up}}. Wie viele Zeitreihen gibt es, und warum?
       4. Stell die falsche Uhr wieder auf eine Abweichung von 0: {{do skew prometheus-2 0s}}.
@@ -169,13 +169,13 @@ texts:
       The merged counter fell when the store changed from replica a to replica b. Like Thanos, the store does not take that for a reset. But the drop makes `rate` too low.
 
       1. {{do chart}}, and compare the replicas.
-      2. {{do query store time() - timestamp(up{replica="a"} offset -1m)}}. This is the age of the last sample that the store has of replica a.
+      2. {{do query store time() - timestamp(up{replica="a"} offset -1m)}}. This is the age of the last sample of replica a. With `offset -1m`, the query also finds samples that are dated up to a minute in the future.
       3. Repeat the query for replica b.
     de: |-
       Der vereinte Zähler fiel, als der Speicher von Replikat a zu Replikat b wechselte. Wie Thanos hält der Speicher das nicht für einen Reset. Aber durch den Abfall ist `rate` zu niedrig.
 
       1. {{do chart}} und vergleiche die Replikate.
-      2. {{do query store time() - timestamp(up{replica="a"} offset -1m)}}. Das ist das Alter des letzten Messwerts, den der Speicher von Replikat a hat.
+      2. {{do query store time() - timestamp(up{replica="a"} offset -1m)}}. Das ist das Alter des letzten Messwerts von Replikat a. Mit `offset -1m` findet die Abfrage auch Messwerte, deren Zeit bis zu einer Minute in der Zukunft liegt.
       3. Wiederhole die Abfrage für Replikat b.
   - en: Predict a wrong label
     de: "Vorhersage: ein falsches Label"
@@ -198,15 +198,15 @@ texts:
   - en: Name the wrong label
     de: Das falsche Label eintragen
   - en: |-
-      Repeat your colleague's mistake. Set the flag `--replica-label` to `prometheus_replica`.
+      Repeat your colleague's mistake.
 
-      1. {{do flag store replica-label=prometheus_replica}}.
+      1. Set the flag `--replica-label` to `prometheus_replica`: {{do flag store replica-label=prometheus_replica}}.
       2. {{do restart store}}.
       3. {{do chart}}.
     de: |-
-      Wiederhole den Fehler deines Kollegen. Setze das Flag `--replica-label` auf `prometheus_replica`.
+      Wiederhole den Fehler deines Kollegen.
 
-      1. {{do flag store replica-label=prometheus_replica}}.
+      1. Setze das Flag `--replica-label` auf `prometheus_replica`: {{do flag store replica-label=prometheus_replica}}.
       2. {{do restart store}}.
       3. {{do chart}}.
   - en: The total rate in the store

@@ -118,18 +118,18 @@ texts:
   - en: Move to VictoriaMetrics
     fr: Passer à VictoriaMetrics
   - en: |-
-      VictoriaMetrics keeps one sample per series and interval, here 2 seconds. The store imitates it with `--replicas=dedup`.
+      VictoriaMetrics keeps one sample per series and interval, here 2 seconds. The store imitates it with a flag.
 
-      1. {{do flag store replicas=dedup}}.
+      1. Set `--replicas` to `dedup`: {{do flag store replicas=dedup}}.
       2. {{do restart store}}.
       3. {{do query store up}}. How many series are there, and why?
       4. Set the wrong clock back to an offset of 0: {{do skew prometheus-2 0s}}.
 
       Your goal: both servers keep sending, and new samples form a single series. To change a server, {{do edit NODE}}. Afterwards, {{do reload NODE}}.
     fr: |-
-      VictoriaMetrics garde un échantillon par série et par intervalle, ici 2 secondes. Le stockage l'imite avec `--replicas=dedup`.
+      VictoriaMetrics garde un échantillon par série et par intervalle, ici 2 secondes. Le stockage l'imite avec une option.
 
-      1. {{do flag store replicas=dedup}}.
+      1. Mettez `--replicas` à `dedup` : {{do flag store replicas=dedup}}.
       2. {{do restart store}}.
       3. {{do query store up}}. Combien y a-t-il de séries, et pourquoi ?
       4. Remettez à 0 l'écart de l'horloge déréglée : {{do skew prometheus-2 0s}}.
@@ -169,13 +169,13 @@ texts:
       The merged counter fell when the store changed from replica a to replica b. Like Thanos, the store does not take that for a reset. But the drop makes `rate` too low.
 
       1. {{do chart}}, and compare the replicas.
-      2. {{do query store time() - timestamp(up{replica="a"} offset -1m)}}. This is the age of the last sample that the store has of replica a.
+      2. {{do query store time() - timestamp(up{replica="a"} offset -1m)}}. This is the age of the last sample of replica a. With `offset -1m`, the query also finds samples that are dated up to a minute in the future.
       3. Repeat the query for replica b.
     fr: |-
       Le compteur fusionné a baissé quand le stockage est passé du réplica a au réplica b. Comme Thanos, le stockage n'y voit pas une remise à zéro. Mais la baisse rend `rate` trop faible.
 
       1. {{do chart}}, et comparez les réplicas.
-      2. {{do query store time() - timestamp(up{replica="a"} offset -1m)}}. C'est l'âge du dernier échantillon que le stockage a du réplica a.
+      2. {{do query store time() - timestamp(up{replica="a"} offset -1m)}}. C'est l'âge du dernier échantillon du réplica a. Avec `offset -1m`, la requête trouve aussi les échantillons datés jusqu'à une minute dans le futur.
       3. Refaites la requête pour le réplica b.
   - en: Predict a wrong label
     fr: Prédire l'effet d'un mauvais label
@@ -198,15 +198,15 @@ texts:
   - en: Name the wrong label
     fr: Indiquer le mauvais label
   - en: |-
-      Repeat your colleague's mistake. Set the flag `--replica-label` to `prometheus_replica`.
+      Repeat your colleague's mistake.
 
-      1. {{do flag store replica-label=prometheus_replica}}.
+      1. Set the flag `--replica-label` to `prometheus_replica`: {{do flag store replica-label=prometheus_replica}}.
       2. {{do restart store}}.
       3. {{do chart}}.
     fr: |-
-      Reproduisez l'erreur de votre collègue. Mettez l'option `--replica-label` à `prometheus_replica`.
+      Reproduisez l'erreur de votre collègue.
 
-      1. {{do flag store replica-label=prometheus_replica}}.
+      1. Mettez l'option `--replica-label` à `prometheus_replica` : {{do flag store replica-label=prometheus_replica}}.
       2. {{do restart store}}.
       3. {{do chart}}.
   - en: The total rate in the store

@@ -116,7 +116,8 @@ steps:
               expr: 'count_over_time(up{replica="b"}[8s]) and max_over_time((time() - timestamp(up{replica="b"}))[15s:1s]) > 4.5'
               op: ">="
               value: 3
-        eventually: {within: 30m}
+        eventually: {within: 40s}
+        tolerance: 20s
         pass: The merged series has a gap of about {{result}} seconds. The chart is drawn in steps, so it can miss the peak.
         fail:
           - say: The store has not received the samples of an upgrade. {{do again}}.
@@ -189,7 +190,8 @@ steps:
         all:
           - event: {kind: node.started, at: prometheus-1}
           - prom.query: {at: store, expr: 'round(max_over_time(rate(app_requests_total[20s])[8s:1s] offset 4s))', op: "<", value: 9}
-        eventually: {within: 30m}
+        eventually: {within: 40s}
+        tolerance: 20s
         pass: This time the rate in the store is too low for many seconds after the restart. The app always had 10 requests a second.
         fail:
           - say: The store shows no dip. {{do again}}.
@@ -216,7 +218,7 @@ steps:
       The merged counter fell when the store changed from replica a to replica b. Like Thanos, the store does not take that for a reset. But the drop makes `rate` too low.
 
       1. {{do chart}}, and compare the replicas.
-      2. {{do query store time() - timestamp(up{replica="a"} offset -1m)}}. This is the age of the last sample that the store has of replica a.
+      2. {{do query store time() - timestamp(up{replica="a"} offset -1m)}}. This is the age of the last sample of replica a. With `offset -1m`, the query also finds samples that are dated up to a minute in the future.
       3. Repeat the query for replica b.
     takeaway: Replicas need synchronized clocks, or a merged counter can go backwards.
     kind: diagnose
@@ -284,9 +286,9 @@ steps:
     evidence: charts
     title: Name the wrong label
     text: |-
-      Repeat your colleague's mistake. Set the flag `--replica-label` to `prometheus_replica`.
+      Repeat your colleague's mistake.
 
-      1. {{do flag store replica-label=prometheus_replica}}.
+      1. Set the flag `--replica-label` to `prometheus_replica`: {{do flag store replica-label=prometheus_replica}}.
       2. {{do restart store}}.
       3. {{do chart}}.
     takeaway: Merging happens at query time, so a wrong replica label also doubles past totals.
@@ -331,9 +333,9 @@ steps:
     evidence: charts
     title: Move to VictoriaMetrics
     text: |-
-      VictoriaMetrics keeps one sample per series and interval, here 2 seconds. The store imitates it with `--replicas=dedup`.
+      VictoriaMetrics keeps one sample per series and interval, here 2 seconds. The store imitates it with a flag.
 
-      1. {{do flag store replicas=dedup}}.
+      1. Set `--replicas` to `dedup`: {{do flag store replicas=dedup}}.
       2. {{do restart store}}.
       3. {{do query store up}}. How many series are there, and why?
       4. Set the wrong clock back to an offset of 0: {{do skew prometheus-2 0s}}.

@@ -184,13 +184,13 @@ texts:
   - en: |-
       Each Alertmanager needs one `--cluster.peer` for each of the other two, with port 9094. Keep the address of **alertmanager-1**, because a new machine may replace it.
 
-      1. Add the missing peer: {{do flag alertmanager-2 cluster.peer=alertmanager-1:9094 cluster.peer=ADDRESS}}.
+      1. Add the missing `--cluster.peer`: {{do flag alertmanager-2 cluster.peer=alertmanager-1:9094 cluster.peer=ADDRESS}}.
       2. Do the same for **alertmanager-3**.
       3. {{do start alertmanager-2 alertmanager-3}}.
     de: |-
       Jeder Alertmanager braucht ein `--cluster.peer` für jeden der anderen zwei, mit Port 9094. Behalte die Adresse von **alertmanager-1**, denn vielleicht ersetzt ihn eine neue Maschine.
 
-      1. Ergänze den fehlenden Peer: {{do flag alertmanager-2 cluster.peer=alertmanager-1:9094 cluster.peer=ADDRESS}}.
+      1. Ergänze das fehlende `--cluster.peer`: {{do flag alertmanager-2 cluster.peer=alertmanager-1:9094 cluster.peer=ADDRESS}}.
       2. Mach dasselbe bei **alertmanager-3**.
       3. {{do start alertmanager-2 alertmanager-3}}.
   - en: Under an Alertmanager's host name, port 9093 serves the web UI and the API. Peers gossip on port 9094.

@@ -184,13 +184,13 @@ texts:
   - en: |-
       Each Alertmanager needs one `--cluster.peer` for each of the other two, with port 9094. Keep the address of **alertmanager-1**, because a new machine may replace it.
 
-      1. Add the missing peer: {{do flag alertmanager-2 cluster.peer=alertmanager-1:9094 cluster.peer=ADDRESS}}.
+      1. Add the missing `--cluster.peer`: {{do flag alertmanager-2 cluster.peer=alertmanager-1:9094 cluster.peer=ADDRESS}}.
       2. Do the same for **alertmanager-3**.
       3. {{do start alertmanager-2 alertmanager-3}}.
     fr: |-
       Chaque Alertmanager a besoin d'un `--cluster.peer` pour chacun des deux autres, avec le port 9094. Gardez l'adresse d'**alertmanager-1**, car une nouvelle machine le remplacera peut-être.
 
-      1. Ajoutez le pair manquant : {{do flag alertmanager-2 cluster.peer=alertmanager-1:9094 cluster.peer=ADDRESS}}.
+      1. Ajoutez le `--cluster.peer` manquant : {{do flag alertmanager-2 cluster.peer=alertmanager-1:9094 cluster.peer=ADDRESS}}.
       2. Faites de même pour **alertmanager-3**.
       3. {{do start alertmanager-2 alertmanager-3}}.
   - en: Under an Alertmanager's host name, port 9093 serves the web UI and the API. Peers gossip on port 9094.

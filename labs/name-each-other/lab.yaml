@@ -285,7 +285,7 @@ steps:
     text: |-
       Each Alertmanager needs one `--cluster.peer` for each of the other two, with port 9094. Keep the address of **alertmanager-1**, because a new machine may replace it.
 
-      1. Add the missing peer: {{do flag alertmanager-2 cluster.peer=alertmanager-1:9094 cluster.peer=ADDRESS}}.
+      1. Add the missing `--cluster.peer`: {{do flag alertmanager-2 cluster.peer=alertmanager-1:9094 cluster.peer=ADDRESS}}.
       2. Do the same for **alertmanager-3**.
       3. {{do start alertmanager-2 alertmanager-3}}.
     takeaway: With all peers listed, the Alertmanagers find each other in any start order.

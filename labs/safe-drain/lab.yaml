@@ -55,6 +55,7 @@ ready:
 # kubernetes.io/docs/concepts/workloads/pods/disruptions: no budget limits the rolling update of a StatefulSet.
 steps:
   - id: goal
+    pane: low
     title: Upgrade both nodes without an outage
     text: |-
       These two pods have anti-affinity, a readiness probe and a disruption budget. Yet during the last node upgrade, no Prometheus answered.

@@ -175,8 +175,8 @@ texts:
     de: Dem Speicher fehlen Messwerte, die prometheus-1 hat. Sie warteten, als der Server endete.
   - en: The store lacks fewer than 5 samples of prometheus-1 (replica a). Only unsent samples can be lost, and a stopping server still tries to send them. Five scrapes take 10 seconds.
     de: Dem Speicher fehlen weniger als 5 Messwerte von prometheus-1 (Replikat a). Nur ungesendete Messwerte können verloren gehen, und beim Stoppen versucht ein Server noch, sie zu senden. Fünf Scrapes dauern 10 Sekunden.
-  - en: Restart both at once, after the store has caught up
-    de: Beide zugleich neu starten, nachdem der Speicher aufgeholt hat
+  - en: Restart them in turn, after the store has caught up
+    de: Beide nacheinander neu starten, nachdem der Speicher aufgeholt hat
   - en: |-
       While the store is down, samples wait in the WAL of each Prometheus. If the server restarts, they are never sent. So alert on the remote-write lag, and do not restart a server that is behind.
 

@@ -175,8 +175,8 @@ texts:
     fr: Il manque au stockage des échantillons que prometheus-1 possède. Ils attendaient quand le serveur s'est arrêté.
   - en: The store lacks fewer than 5 samples of prometheus-1 (replica a). Only unsent samples can be lost, and a stopping server still tries to send them. Five scrapes take 10 seconds.
     fr: Il manque au stockage moins de 5 échantillons de prometheus-1 (réplica a). Seuls les échantillons non envoyés peuvent se perdre, et un serveur qui s'arrête tente encore de les envoyer. Cinq collectes prennent 10 secondes.
-  - en: Restart both at once, after the store has caught up
-    fr: Redémarrer les deux ensemble, une fois le stockage à jour
+  - en: Restart them in turn, after the store has caught up
+    fr: Les redémarrer tour à tour, une fois le stockage à jour
   - en: |-
       While the store is down, samples wait in the WAL of each Prometheus. If the server restarts, they are never sent. So alert on the remote-write lag, and do not restart a server that is behind.
 

@@ -301,7 +301,7 @@ steps:
           id: plan
           ask: With which plan do these ten minutes reach the store?
           choices:
-            wait: Restart both at once, after the store has caught up
+            wait: Restart them in turn, after the store has caught up
             turns: Restart one server, and the other one five minutes later
             gently: Restart both now, with a normal stop instead of a kill
           is: wait

@@ -203,6 +203,7 @@ steps:
           notes: The entry has no `protocol`. Many take that to allow every protocol.
 
   - id: repair
+    pane: low
     title: Repair the policy
     text: |-
       {{do edit kubernetes policy.yaml}}. Change `policy.yaml` so that all gossip gets through. Then {{do apply}}.

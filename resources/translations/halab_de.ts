@@ -3879,10 +3879,6 @@
         <translation>Stellt die Uhr des Knotens vor oder zurück.</translation>
     </message>
     <message>
-        <source>The clock is ahead by</source>
-        <translation>Die Uhr geht vor um</translation>
-    </message>
-    <message>
         <source>Change file</source>
         <translation>Datei ändern</translation>
     </message>
@@ -14033,6 +14029,27 @@ hochverfügbar</translation>
         <comment>the alerts of a notification</comment>
         <translation>„firing“: %1; „resolved“: %2</translation>
     </message>
+    <message>
+        <source>New offset of the clock</source>
+        <translation>Neue Abweichung der Uhr</translation>
+    </message>
+    <message>
+        <source>Right-click %1 and choose *More faults*, then *%2*</source>
+        <translation>Klick mit rechts auf %1 und wähle *Weitere Störungen*, dann *%2*</translation>
+    </message>
+    <message>
+        <source>, open *Expression*, and choose *Table*</source>
+        <translation>, öffne *Ausdruck* und wähle *Tabelle*</translation>
+    </message>
+    <message>
+        <source>gap</source>
+        <comment>between two heartbeats</comment>
+        <translation>Lücke</translation>
+    </message>
+    <message>
+        <source>%1 received no heartbeat for %2</source>
+        <translation>%1 erhielt %2 lang keinen Heartbeat</translation>
+    </message>
 </context>
 <context>
     <name>InspectorPages</name>
@@ -15635,6 +15652,10 @@ HA Lab hat keine Schrift, die sie drucken kann. Ein Bericht als Webseite behält
     <message>
         <source>does not have this alert</source>
         <translation>hat diesen Alarm nicht</translation>
+    </message>
+    <message>
+        <source>scraped by %1</source>
+        <translation>Scrapes von %1</translation>
     </message>
 </context>
 <context>

@@ -3879,10 +3879,6 @@
         <translation>Avance ou retarde l&apos;horloge du nœud.</translation>
     </message>
     <message>
-        <source>The clock is ahead by</source>
-        <translation>L&apos;horloge avance de</translation>
-    </message>
-    <message>
         <source>Change file</source>
         <translation>Changer un fichier</translation>
     </message>
@@ -14033,6 +14029,27 @@ en haute disponibilité</translation>
         <comment>the alerts of a notification</comment>
         <translation>actives : %1 ; résolues : %2</translation>
     </message>
+    <message>
+        <source>New offset of the clock</source>
+        <translation>Nouvel écart de l&apos;horloge</translation>
+    </message>
+    <message>
+        <source>Right-click %1 and choose *More faults*, then *%2*</source>
+        <translation>Faites un clic droit sur %1 et choisissez *Autres pannes*, puis *%2*</translation>
+    </message>
+    <message>
+        <source>, open *Expression*, and choose *Table*</source>
+        <translation>, ouvrez *Expression* et choisissez *Tableau*</translation>
+    </message>
+    <message>
+        <source>gap</source>
+        <comment>between two heartbeats</comment>
+        <translation>écart</translation>
+    </message>
+    <message>
+        <source>%1 received no heartbeat for %2</source>
+        <translation>%1 n&apos;a reçu aucun signal de vie pendant %2</translation>
+    </message>
 </context>
 <context>
     <name>InspectorPages</name>
@@ -15635,6 +15652,10 @@ HA Lab n&apos;a pas de police capable de les imprimer. Un rapport sous forme de 
     <message>
         <source>does not have this alert</source>
         <translation>n’a pas cette alerte</translation>
+    </message>
+    <message>
+        <source>scraped by %1</source>
+        <translation>collecté par %1</translation>
     </message>
 </context>
 <context>

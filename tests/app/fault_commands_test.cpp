@@ -151,6 +151,10 @@ private Q_SLOTS:
         QCOMPARE(entriesOf(menuOf("am-1", "ownMachine")), "Switch on, Cut off");
         QCOMPARE(entriesOf(menuOf("am-1", "ownZone")), "Switch off, Switch on, Cut off");
         QCOMPARE(entriesOf(menuOf("am-1", "moreFaults")), "Set clock");
+        perform({.fault = "skew", .node = "am-1", .otherNode = {}, .duration = std::chrono::seconds{-10}});
+        menuOf("am-1", "moreFaults")->findChild<QAction*>("Set clock")->trigger();
+        QCOMPARE(page.findChild<QLineEdit*>("faultValue")->text(), "-10s");
+        delete page.findChild<QDialog*>("faultDialog");
 
         menuOf("pager", "moreFaults")->findChild<QAction*>("Refuse notifications")->trigger();
         auto* dialog = page.findChild<QDialog*>("faultDialog");

@@ -5,6 +5,8 @@
 #include "lab/support.h"
 #include "support/registry.h"
 
+#include <QRegularExpression>
+
 namespace lt = halab::test::lab;
 
 class ActionWordingTest : public QObject {
@@ -33,7 +35,13 @@ private Q_SLOTS:
         add("{{do reload hook spare}}", "Press *Reload* on **hook** and **spare**", "Type `reload hook spare`");
         add("{{do partition hook spare}}", "Right-click the link between **hook** and **spare** and choose *Cut*",
             "Type `partition hook spare`");
-        add("{{do skew hook 5m}}", "Right-click **hook** and choose *Set clock*", "Type `skew hook 5m`");
+        add("{{do skew hook 5m}}", "Right-click **hook** and choose *More faults*, then *Set clock*",
+            "Type `skew hook 5m`");
+        add("{{do wipe hook}}", "Right-click **hook** and choose *Wipe disk*", "Type `wipe hook`");
+        add("{{do plot hook X}}. {{do query hook X}}",
+            "Click **hook**, open *Expression*, and choose *Chart*. Click **hook**, open *Expression*, and choose "
+            "*Table*",
+            "Type `plot hook X`. Type `query hook X`");
         add("{{do query hook up == 0}}", "Click **hook** and open *Expression*. Run `up == 0`",
             "Type `query hook up == 0`");
         add("{{do play stop}}", "Press *Ring it*", "Type `play`");
@@ -54,6 +62,38 @@ private Q_SLOTS:
                 halab::lab::Session::open({.runtime = "simulated", .controls = controls}, *exercise).value();
             QCOMPARE(QString::fromStdString(session->snapshot().guide.steps.front().text), expected);
         }
+    }
+
+    /// The window words `edit` and `flag` only as the way to the editor, so the list itself has to state the change.
+    static void numberedInstructionsStateTheEdit()
+    {
+        static const QRegularExpression item(QStringLiteral(R"(^\d+\. .*$)"), QRegularExpression::MultilineOption),
+            flag(QStringLiteral(R"(\{\{do flag \S+ ([\w.-]+)=)")),
+            editUntilLoad(QStringLiteral(R"(\{\{do edit [^}]*\}\}(.*?)\{\{do (?:reload|restart|apply))")),
+            threeWords(QStringLiteral(R"((?:[A-Za-z]{2,}[^A-Za-z]+){3})"));
+        const auto machine = halab::makeMachineHost();
+        QStringList omissions;
+        int editCount = 0;
+        for (const auto& lab : halab::lab::listExercises(machine->host().disk(), lt::sourceFolder() + "/labs")) {
+            const auto exercise = halab::lab::loadExercise(machine->host().disk(), lab.folder, "classroom").value();
+            for (const auto& step : exercise.steps) {
+                const auto place = QString::fromStdString(exercise.id + ", " + step.id + ": ");
+                QString list;
+                for (const auto& line : item.globalMatch(QString::fromStdString(step.text))) {
+                    list += line.captured() + u' ';
+                    const auto changed = flag.match(line.captured());
+                    if (changed.hasMatch() && !line.captured().contains(QStringLiteral("`--") + changed.captured(1)))
+                        omissions << place + line.captured();
+                }
+                for (const auto& edit : editUntilLoad.globalMatch(list)) {
+                    ++editCount;
+                    if (!edit.captured(1).contains(threeWords))
+                        omissions << place + edit.captured();
+                }
+            }
+        }
+        QVERIFY(editCount >= 10);
+        QVERIFY2(omissions.isEmpty(), qPrintable(omissions.join(u'\n')));
     }
 
     static void quotesControlsInPlainText()

@@ -217,12 +217,13 @@ public:
     }
 
     /// Returns the blocks on a step's time axis at the moment when the step passed.
-    std::vector<StoryBlock> blocksOfStep(const std::string& id) const
+    std::vector<StoryBlock> blocksOfStep(
+        const std::string& id, const halab::lab::TopologyDisplayOptions& display = {}) const
     {
         const auto step = std::ranges::find(reader.steps(), id, &StoryBuilder::Step::id);
         if (step == reader.steps().end())
             return {};
-        return blocksInPeriod(reader.period(step->from, step->passedAt, step->passedAt), step->passedAt);
+        return blocksInPeriod(reader.period(step->from, step->passedAt, step->passedAt), step->passedAt, display);
     }
 
     StoryBuilder reader;
@@ -230,10 +231,11 @@ public:
     std::map<std::string, std::map<halab::EventId, halab::Event>> events;
 
 private:
-    std::vector<StoryBlock> blocksInPeriod(const halab::lab::StoryPeriod& period, halab::Time until) const
+    std::vector<StoryBlock> blocksInPeriod(const halab::lab::StoryPeriod& period, halab::Time until,
+        const halab::lab::TopologyDisplayOptions& display = {}) const
     {
         std::vector<StoryBlock> out;
-        for (const auto& row : reader.rows({}, period, until))
+        for (const auto& row : reader.rows({}, period, until, display))
             out.insert(out.end(), row.blocks.begin(), row.blocks.end());
         return out;
     }
@@ -563,6 +565,17 @@ private Q_SLOTS:
         }
         QCOMPARE(solved.events[halab::kind::notificationReceived].size(), std::size_t{0});
         QCOMPARE(solved.events[halab::kind::groupFlush].size(), std::size_t{0});
+    }
+
+    void marksGapBetweenHeartbeatsAtCrash()
+    {
+        const SolvedExerciseStory solved(
+            QString::fromStdString(lt::sourceFolder() + "/labs/watchdog"), QStringLiteral("classroom"));
+        auto gaps = solved.blocksOfStep("limit", {.heartbeat = true});
+        std::erase_if(gaps, [](const StoryBlock& block) { return block.kind != StoryBlock::Kind::HeartbeatGap; });
+        QCOMPARE(gaps.size(), std::size_t{1}); // not the gap after the reload
+        QCOMPARE(gaps.front().node, "webhook");
+        QVERIFY2(gaps.front().to - gaps.front().from > 6s, "the question calls 1.5 intervals too short");
     }
 
     void storyShowsKeyEventsOfStep_data()

@@ -149,13 +149,33 @@ SceneCard silenceCard(const StoredRecord& silence)
         : makeSceneCard(SceneCardText::tr("has the silence"), "gossip");
 }
 
+/// Lists the servers that have scraped the node of `own`. Names with one prefix are shortened: "prometheus-1 and 2".
+QString listScrapers(const NodeCardState& own)
+{
+    QStringList names;
+    for (const auto& scrapes : own.scrapeCounts)
+        if (scrapes.count > 0)
+            names << sanitizeLine(scrapes.server);
+    if (names.size() < 2)
+        return names.value(0);
+    const auto prefix = names.front().left(names.front().lastIndexOf(u'-') + 1);
+    if (std::ranges::all_of(names, [&](const QString& name) { return name.startsWith(prefix); }))
+        for (qsizetype i = 1; i < names.size(); ++i)
+            names[i].remove(0, prefix.size());
+    const auto last = names.takeLast();
+    return sanitizeLine(I18n::tr("%1 and %2")).arg(names.join(QStringLiteral(", ")), last);
+}
+
 /// Returns the card of a running node that holds neither an alert nor a silence.
 SceneCard idleCard(const lab::NodeView& node, const NodeCardState& own, const TopologyState& state)
 {
     if (node.pod && !node.pod->isReady)
         return makeSceneCard(SceneCardText::tr("not ready"), "pending");
-    if (std::ranges::any_of(own.scrapeCounts, [](const ScrapeCount& scrapes) { return scrapes.count > 0; }))
-        return makeSceneCard(StateText::totalScrapes(own.scrapeCounts), "scrape");
+    if (const auto scrapers = listScrapers(own); !scrapers.isEmpty()) {
+        auto card = makeSceneCard(StateText::totalScrapes(own.scrapeCounts), "scrape");
+        card.textWithoutLinks = SceneCardText::tr("scraped by %1").arg(scrapers);
+        return card;
+    }
     if (const auto failed = state.failedScrapes.find(node.name); failed != state.failedScrapes.end())
         return makeSceneCard(
             sanitizeLine(I18n::tr("%n scrape fails|%n scrapes fail", nullptr, failed->second)), "pending");

@@ -29,6 +29,8 @@ struct SceneCard {
     QList<Label> notifications = {}; ///< The kinds of the latest of those, newest first.
     QString secondTopic = {}; ///< A second alert on the same node. May be empty.
     Label secondState = {};
+    /// Replaces the card's text in a terminal, which draws no links between single nodes. May be empty.
+    QString textWithoutLinks = {};
 };
 
 SceneCard sceneCardOf(const lab::NodeView& node, const TopologyState& state);

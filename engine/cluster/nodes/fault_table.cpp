@@ -378,7 +378,7 @@ constexpr auto faultTable = std::to_array<FaultDefinition>({
         .apply = applySkew,
         .eventKinds = {kind::nodeSkewed},
         .parameter = {.key = "by",
-            .label = I18n::trNoop("The clock is ahead by"),
+            .label = I18n::trNoop("New offset of the clock"),
             .defaultText = "30s",
             .isDuration = true,
             .min = -skewSecondsMax,

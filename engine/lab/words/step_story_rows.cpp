@@ -1,5 +1,6 @@
 // Lays the story out for display: its rows, and the period of its time axis.
 
+#include "base/human_duration.h"
 #include "base/i18n.h"
 #include "exercise/vocabulary.h"
 #include "explain/history/group_history.h"
@@ -10,6 +11,7 @@
 #include <array>
 #include <chrono>
 #include <iterator>
+#include <optional>
 
 namespace halab::lab {
 
@@ -94,6 +96,35 @@ void collapseOldAlerts(StoryRow& row, Time since)
     summary.text = summary.sentence = formatText(I18n::tr("%1 earlier alerts are firing"), {std::to_string(count)});
     std::erase_if(row.blocks, isOld);
     row.blocks.insert(row.blocks.begin(), std::move(summary));
+}
+
+/// Adds a bar between the last two heartbeats of a group between which a node went down. `blocks` is sorted by time.
+void markHeartbeatGap(std::vector<StoryBlock>& blocks)
+{
+    std::optional<StoryBlock> gap;
+    std::map<std::string, Time> lastHeartbeats; // by group and receiver
+    Time lastFailure = zeroTime;
+    for (const auto& block : blocks) {
+        if (isDowntime(block.kind))
+            lastFailure = block.from;
+        if (block.kind != BlockKind::Received)
+            continue;
+        const auto previous = lastHeartbeats.extract(block.subjectKey);
+        if (block.isResolved)
+            continue;
+        lastHeartbeats[block.subjectKey] = block.from;
+        if (previous && previous.mapped() < lastFailure)
+            gap = StoryBlock{.kind = BlockKind::HeartbeatGap,
+                .from = previous.mapped(),
+                .to = block.from,
+                .node = block.node,
+                .text = I18n::tr("gap", "between two heartbeats"),
+                .sentence = formatText(I18n::tr("%1 received no heartbeat for %2"),
+                    {block.node, formatHumanDuration(block.from - previous.mapped())}),
+                .showsDuration = true};
+    }
+    if (gap)
+        blocks.insert(std::ranges::upper_bound(blocks, gap->from, {}, &StoryBlock::from), *gap);
 }
 
 /// Returns the timeline row for the node or link of `block`, inserting the row if needed. A link's row goes below the
@@ -202,6 +233,8 @@ std::vector<StoryRow> StoryBuilder::rows(const std::vector<std::string>& nodes, 
     }
     assignGroupNames(shown);
     std::ranges::stable_sort(shown, {}, [](const StoryBlock& block) { return std::pair(block.from, block.event); });
+    if (display.heartbeat)
+        markHeartbeatGap(shown);
     std::vector<StoryRow> out;
     out.reserve(nodes.size());
     for (const auto& node : nodes)

@@ -208,7 +208,8 @@ bool isWait(StoryBlock::Kind kind)
 bool hasDuration(StoryBlock::Kind kind)
 {
     using enum StoryBlock::Kind;
-    return isDowntime(kind) || isWait(kind) || kind == Link || kind == Firing || kind == Notification;
+    return isDowntime(kind) || isWait(kind) || kind == Link || kind == Firing || kind == Notification ||
+        kind == HeartbeatGap;
 }
 
 bool isTick(StoryBlock::Kind kind)

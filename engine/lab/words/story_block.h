@@ -42,6 +42,7 @@ struct StoryBlock {
         Retry, ///< The time from a failed notification attempt to the last attempt.
         FailedRetry, ///< One failed attempt to send a notification, within a series of retries.
         Received, ///< A receiver got a notification.
+        HeartbeatGap, ///< The time between two heartbeats during which a node went down.
         LogEntry, ///< A notification log entry arrived from a peer, or was lost in transit.
         NotSent,
         Silence,

@@ -11,6 +11,7 @@
 #include "gui/views/story/explanation_rows.h"
 #include "gui/views/story/story_page.h"
 #include "gui/views/topology/state_painting.h"
+#include "gui/views/topology/topology_viewport.h"
 #include "gui/workspace/panes/bottom_pane.h"
 #include "gui/workspace/panes/live_chart.h"
 #include "gui/workspace/panes/run_panes.h"
@@ -290,6 +291,37 @@ private Q_SLOTS:
         const auto server = makeExplanationRows(page->shownStory(), {"alertmanager-1", "alertmanager-2"}).front();
         QCOMPARE(server.cells.front(), "prometheus-1");
         QCOMPARE(server.items.size(), std::size_t{2}); // the stop and the start
+    }
+
+    static void whyPageShowsItsWholeDiagram()
+    {
+        QSettings().setValue("details", false);
+        test::LabWindow lab({1366, 768});
+        test::Student student(lab.window());
+        lab.open("ghost");
+        QVERIFY2(student.getsSolvedUpTo("who"), student.story());
+        Q_EMIT lab.page().topology()->whyRequested({}, {});
+        const auto* diagram = lab.page().run()->whyPage()->findChild<QWidget*>("storyLanes");
+        student.rest();
+        QVERIFY(diagram->isVisible() && diagram->height() > 200);
+        QVERIFY(student.waitFor([&] { return diagram->mapTo(&lab.window(), diagram->rect().bottomLeft()).y() < 768; }));
+        lab.picture("evidence-why-three");
+    }
+
+    static void namesStayLegibleAboveTheEditor()
+    {
+        QSettings().setValue("details", false);
+        test::LabWindow lab({1366, 768});
+        test::Student student(lab.window());
+        lab.open("drained-together");
+        QVERIFY2(student.getsSolvedUpTo("apart"), student.story());
+        while (auto* next = student.find("nextStep"))
+            student.click(next);
+        student.clickNode("kubernetes");
+        student.rest();
+        QCOMPARE(lab.page().inspector()->tabs()->current(), "config");
+        lab.picture("evidence-editor-and-pods");
+        QVERIFY(lab.page().topology()->findChild<TopologyViewport*>()->scale() >= 0.8);
     }
 
     void showsTheLogThatAStepNames()

@@ -291,6 +291,7 @@ private Q_SLOTS:
                 qPrintable(line));
         for (const char* wanted : {"plays itself", "─gossip→", "scraped twice", "• Any", "[1 notification, firing"})
             QVERIFY2(text.contains(QString::fromUtf8(wanted)), wanted);
+        QVERIFY2(text.contains(u"scraped by prometheus-1") && !text.contains(u" times"), qPrintable(text));
         QVERIFY(!text.contains('\033'));
     }
 

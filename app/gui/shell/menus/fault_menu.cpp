@@ -1,5 +1,6 @@
 #include "gui/shell/menus/fault_menu.h"
 
+#include "base/durations.h"
 #include "base/i18n.h"
 #include "cluster/nodes/faults.h"
 #include "cluster/nodes/kinds.h"
@@ -76,7 +77,8 @@ QString withUniqueMnemonic(const QString& label, QString& taken)
     return QString(label).insert(at - label.begin(), u'&');
 }
 
-/// Returns the value that the dialog of `fault` starts with. A port is the one that the command's link uses.
+/// Returns the value that the dialog of `fault` starts with. A port is the one that the command's link uses, and a
+/// clock that is known to be wrong starts with its offset.
 QString proposeFaultValue(
     const lab::FaultDefinition& fault, const lab::Snapshot& snapshot, const lab::LabCommand& command)
 {
@@ -87,6 +89,10 @@ QString proposeFaultValue(
         if (const auto to = std::ranges::find(snapshot.nodes, link->to, &lab::NodeView::name);
             to != snapshot.nodes.end())
             return QString::number(lab::kindOf(to->kind).webPort);
+    if (const auto node = std::ranges::find(snapshot.nodes, command.node, &lab::NodeView::name);
+        fault.target == lab::FaultDefinition::Target::Clock && node != snapshot.nodes.end() &&
+        node->clockSkew != Duration::zero())
+        return sanitizeText(formatGoDuration(node->clockSkew));
     return sanitizeText(fault.parameter.defaultText);
 }
 

@@ -59,6 +59,8 @@ StoryBlockStyle storyBlockStyle(const lab::StoryBlock& block)
     case StoryBlockKind::Retry:
     case StoryBlockKind::FailedRetry:
         return {"alert", Symbol::Cross};
+    case StoryBlockKind::HeartbeatGap:
+        return {"alert", Symbol::Clock};
     case StoryBlockKind::GroupWait:
     case StoryBlockKind::Flush:
         return {"pending"};
@@ -115,7 +117,8 @@ LaneItem makeStoryItem(const lab::StoryBlock& block, Time now)
                                                       : LaneItem::Style::Normal,
         .details = sanitizeLine(block.sentence),
         .subject = block.subjectKey,
-        .isDecisive = isUnwanted || block.isFailed || block.kind == StoryBlockKind::RemoteWrite,
+        .isDecisive = isUnwanted || block.isFailed || block.kind == StoryBlockKind::RemoteWrite ||
+            block.kind == StoryBlockKind::HeartbeatGap,
         .isLeftOfTime = block.kind == StoryBlockKind::Started};
     for (const auto& label : item.shape == Tick ? std::vector{block.text} : lab::storyLabels(block, now))
         item.labels << sanitizeLine(label);
@@ -129,8 +132,11 @@ Lane makeStoryLane(const lab::StoryRow& row, Time from, Time now)
     const auto isUnchanged = [&](const lab::StoryBlock& block) { return block.from < from && block.isOpen(); };
     Lane lane{
         .cells = {storyRowName(row)}, .node = row.node, .isOptional = std::ranges::all_of(row.blocks, isUnchanged)};
-    for (const auto& block : row.blocks)
+    for (const auto& block : row.blocks) {
+        if (block.kind == StoryBlockKind::HeartbeatGap && !lane.items.empty() && lane.items.back().from == block.from)
+            lane.items.back().labels.clear(); // the label of the heartbeat before it would fill the bar
         lane.items.push_back(makeStoryItem(block, now));
+    }
     return lane;
 }
 

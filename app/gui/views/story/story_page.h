@@ -67,6 +67,8 @@ public:
 Q_SIGNALS:
     void filesChosen(); ///< Emitted once reading of the chosen files has started.
     void backRequested();
+    /// Emitted when the height changes that the page needs to show the answer and the whole diagram.
+    void diagramBottomChanged(int pixels);
     void themeToggleRequested();
     void eventRequested(halab::EventId event); ///< Asks the lab to show `event`.
     /// Asks to open a lab cluster that reproduces the explained duplicate notification. `message` holds the cluster's
@@ -76,6 +78,7 @@ Q_SIGNALS:
 
 protected:
     void resizeEvent(QResizeEvent* event) override;
+    bool eventFilter(QObject* watched, QEvent* event) override;
 
 private:
     QFrame* makeTopBar();
@@ -112,6 +115,7 @@ private:
     explain::NotificationStory m_shownStory;
     QStringList m_paths;
     bool m_isReading = false, m_isEmbedded = false;
+    int m_diagramBottom = 0;
     Time m_labStart = zeroTime; ///< zeroTime while the page explains log files.
     /// Lets worker callbacks detect that this page has been destroyed.
     std::shared_ptr<char> m_lifetimeToken = std::make_shared<char>(0);

@@ -13,6 +13,7 @@
 #include "gui/views/story/story_page.h"
 
 #include <QClipboard>
+#include <QEvent>
 #include <QGuiApplication>
 #include <QPainter>
 #include <QPushButton>
@@ -22,6 +23,8 @@
 #include <QStackedWidget>
 #include <QToolButton>
 #include <QVBoxLayout>
+
+#include <utility>
 
 namespace halab::app {
 
@@ -237,6 +240,7 @@ QFrame* StoryPage::makeTimelineCard(QWidget* parent)
     column->addLayout(header);
     m_lanes = new StoryLanes(card);
     column->addWidget(m_lanes);
+    card->installEventFilter(this);
     return card;
 }
 
@@ -340,6 +344,18 @@ void StoryPage::resizeEvent(QResizeEvent* event)
 {
     QWidget::resizeEvent(event);
     updateLayout();
+}
+
+/// Follows the card of the diagram.
+bool StoryPage::eventFilter(QObject* watched, QEvent* event)
+{
+    if (event->type() == QEvent::Move || event->type() == QEvent::Resize) {
+        const auto* card = static_cast<QWidget*>(watched);
+        const int bottom = card->y() + card->height();
+        if (std::exchange(m_diagramBottom, bottom) != bottom)
+            Q_EMIT diagramBottomChanged(bottom);
+    }
+    return QWidget::eventFilter(watched, event);
 }
 
 void StoryPage::updateLayout()

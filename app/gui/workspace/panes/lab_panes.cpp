@@ -333,7 +333,12 @@ int LabPanes::bottomPaneHeight() const
         ? emToPixels(std::max(m_bottomPaneHeightEm, bottomPaneMin))
         : std::clamp(height() - emToPixels(topologyHeightPreferred - change), emToPixels(bottomPaneDefaultMin),
               emToPixels(bottomPaneDefaultMax));
-    return std::min(std::max(normal, m_bottomPane->requestedHeight()), height() - emToPixels(topologyHeightMin));
+    const int heightMax = height() - emToPixels(topologyHeightMin);
+    // A low pane also leaves more room above a tall page, unless the window is too low for that.
+    const int tallPageMax = m_paneHeight == lab::PaneHeight::Low
+        ? std::max(heightMax - emToPixels(2 * paneHeightStep), emToPixels(bottomPaneDefaultMax))
+        : heightMax;
+    return std::min(std::max(normal, std::min(m_bottomPane->requestedHeight(), tallPageMax)), heightMax);
 }
 
 /// Stores the bottom pane's height after the user has moved the splitter. The height normally applies to all pages of

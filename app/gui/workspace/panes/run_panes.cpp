@@ -121,18 +121,25 @@ void RunPanes::connectPanes()
 
 void RunPanes::addWhyPage()
 {
-    constexpr double heightEm = 28;
+    static constexpr double whyPageHeightEm = 28;
     m_whyPage = new StoryPage(m_bottomPane);
     m_whyPage->embedInPane();
     m_bottomPane->addPage({.id = QStringLiteral("why"),
         .title = tr("Why?"),
         .page = m_whyPage,
         .visibility = BottomPane::Visibility::Hidden,
-        .heightEm = heightEm});
+        .heightEm = whyPageHeightEm});
     for (auto* cards : m_inspector->findChildren<CardPage*>())
         connect(cards, &CardPage::storyRequested, this, &RunPanes::explain);
     connect(m_topology, &TopologyView::whyRequested, this,
         [this](const QString& group, const QString& received) { explain(group, {}, received); });
+    connect(
+        m_whyPage, &StoryPage::diagramBottomChanged, this,
+        [this](int pixels) {
+            m_bottomPane->setPageHeight(
+                QStringLiteral("why"), std::max(whyPageHeightEm, double(pixels) / Theme::letter()));
+        },
+        Qt::QueuedConnection); // it is emitted during a layout
     connect(m_whyPage, &StoryPage::backRequested, this, &RunPanes::closeNodePanel);
     connect(m_whyPage, &StoryPage::eventRequested, m_rewind, &RewindController::goToEvent);
     // The answer is not updated as the lab runs, so its tab closes when the user leaves it.
