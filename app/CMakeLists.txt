@@ -44,6 +44,11 @@ halab_embed(halab_app resources/note_headings.txt)
 halab_precompile(halab_app cmake/pch/window.h)
 add_dependencies(halab_app generated_sources_of_engine)
 target_link_libraries(halab_app PUBLIC halab_commands halab::classroom Qt6::Widgets $<TARGET_NAME_IF_EXISTS:Qt6::Charts>)
+if(QRCODEGEN_FOUND) # only this source gets its flags, so that the precompiled headers fit with or without it
+    set_source_files_properties(gui/kit/widgets/qr_code.cpp PROPERTIES COMPILE_DEFINITIONS HALAB_HAS_QRCODEGEN
+        INCLUDE_DIRECTORIES "${QRCODEGEN_INCLUDE_DIRS}" SKIP_UNITY_BUILD_INCLUSION ON)
+    target_link_libraries(halab_app INTERFACE $<LINK_ONLY:PkgConfig::QRCODEGEN>)
+endif()
 if(hot_app_sources)
     halab_add_hot_sources(halab_app ${hot_app_sources})
 endif()

@@ -19,6 +19,7 @@ pkg_check_modules(YAML REQUIRED IMPORTED_TARGET yaml-0.1)
 pkg_check_modules(XXHASH REQUIRED IMPORTED_TARGET libxxhash)
 pkg_check_modules(ZSTD REQUIRED IMPORTED_TARGET libzstd)
 pkg_check_modules(ZIP REQUIRED IMPORTED_TARGET libzip)
+pkg_check_modules(QRCODEGEN IMPORTED_TARGET qrcodegencpp) # without it, a class shows only its address
 pkg_check_modules(READLINE REQUIRED IMPORTED_TARGET readline>=7)
 # Its flags set _XOPEN_SOURCE, which conflicts with the precompiled headers.
 set_property(TARGET PkgConfig::READLINE PROPERTY INTERFACE_COMPILE_OPTIONS)

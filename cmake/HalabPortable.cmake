@@ -1,6 +1,6 @@
 # -DHALAB_PORTABLE=ON statically links the libraries whose sonames change between Debian releases, so that a package or
 # archive built on the oldest release also runs on later ones. Only Qt and the system libraries stay dynamic.
-option(HALAB_PORTABLE "Link yaml-cpp, RE2, protobuf, snappy, libzip and xxhash statically" OFF)
+option(HALAB_PORTABLE "Link yaml-cpp, RE2, protobuf, snappy, libzip, qrcodegen and xxhash statically" OFF)
 
 # halab_link_statically(LIBRARY TARGET...): replaces LIBRARY's .so with its .a in the imported targets.
 function(halab_link_statically library)
@@ -24,7 +24,11 @@ if(HALAB_PORTABLE)
     halab_link_statically(xxhash PkgConfig::XXHASH)
     halab_link_statically(snappy Snappy::snappy)
     halab_link_statically(protobuf-lite protobuf::libprotobuf-lite)
-    foreach(package libyaml-cpp-dev libre2-dev libxxhash-dev libsnappy-dev libprotobuf-dev) # ship their licences
+    if(QRCODEGEN_FOUND)
+        halab_link_statically(qrcodegencpp PkgConfig::QRCODEGEN)
+    endif()
+    # Ship their licences.
+    foreach(package libyaml-cpp-dev libre2-dev libxxhash-dev libsnappy-dev libprotobuf-dev libqrcodegencpp-dev)
         install(FILES /usr/share/doc/${package}/copyright DESTINATION ${CMAKE_INSTALL_DOCDIR}/linked
             RENAME ${package}.copyright OPTIONAL)
     endforeach()

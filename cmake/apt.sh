@@ -6,7 +6,7 @@ build_packages=(
     g++ cmake ninja-build ccache mold pkg-config
     qt6-base-dev libqt6opengl6-dev qt6-charts-dev qt6-wayland
     qt6-l10n-tools qt6-translations-l10n # the window's languages; Qt's own texts
-    libyaml-cpp-dev libyaml-dev libre2-dev zlib1g-dev libzip-dev libzstd-dev
+    libyaml-cpp-dev libyaml-dev libre2-dev zlib1g-dev libzip-dev libzstd-dev libqrcodegencpp-dev
     protobuf-compiler libprotobuf-dev libxxhash-dev libsnappy-dev libexpected-dev libcrypt-dev libreadline-dev
     fonts-inter fonts-dejavu-core tzdata
     ca-certificates openssl # the system's authorities; the certificates of the tests
@@ -18,7 +18,7 @@ quick_test_packages=(curl fontconfig git iproute2 unzip)
 # The small tools that the full test suite runs.
 test_packages=(
     "${quick_test_packages[@]}" nftables poppler-utils locales shellcheck openssl python3
-    tmux zsh fish groff-base mandoc desktop-file-utils appstream
+    tmux zsh fish groff-base mandoc desktop-file-utils appstream zbar-tools
 )
 
 # The version of Qt 6 that is installed, or else the one that apt would install. Nothing if apt knows none.

@@ -25,6 +25,7 @@ halab_module(promql DEPENDS halab::tsdb HOT engine evaluation/ lexer parser.cpp 
 halab_module(memberlist DEPENDS halab::host HOT gossip packets probing wire/)
 
 halab_module(classroom DEPENDS halab::host COLD .*)
+halab_embed(halab_classroom classroom/vote_page.css classroom/vote_page.js)
 
 halab_module(receiver DEPENDS halab::model halab::exposition)
 halab_module(prometheus DEPENDS halab::promql halab::exposition halab::gotemplate
@@ -64,7 +65,7 @@ halab_module(lint PCH pch_labs DEPENDS halab::deploy)
 halab_module(export PCH pch_labs DEPENDS halab::lint halab::drill
     COLD configuration/ documents/ machine_assignment releases sites sizing targets/compose targets/debian targets/docker
         targets/helm targets/kubernetes targets/operator)
-halab_module(lab PCH pch_labs DEPENDS halab::lint halab::drill
+halab_module(lab PCH pch_labs DEPENDS halab::lint halab::drill halab::classroom
     HOT checks/judge evidence/event_log evidence/evidence live/session_view predicates/in_use predicates/per_node
         runner/runner_attempts runner/runner_view
     COLD demo/ loading/ pilot/ recording/recording_summary recording/regrader words/step_story)

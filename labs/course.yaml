@@ -44,31 +44,38 @@ chapters:
     exercises: [elected-replica, merged-replicas, store-away]
     challenge: hole-in-the-store
 
-# Ways through the course. A day takes its labs' own minutes, `discussion` minutes after each lab, and its breaks.
+# Ways through the course. A day takes its labs' own minutes, `discussion` minutes after each lab for its demo, and its
+# breaks. `opening` and `closing` are the minutes before a way's first lab and after its last.
 ways:
   - id: hour
     title: One hour
     about: How a pair scrapes twice and notifies once, and two reasons why it does not.
     ending: Both servers scrape everything and send to every Alertmanager. Gossip removes the duplicates. Now try `halab check` on your own files.
-    discussion: 2
+    opening: 6
+    discussion: 5
+    closing: 3
     days:
-      - [silence-sync, lose-one-prometheus, page-twice, tell-every-one, split-brain, two-histories]
+      - [silence-sync, lose-one-prometheus, tell-every-one, split-brain]
 
   - id: half-day
     title: Half a day
     about: From your first silence to a pair that you build yourself.
     ending: You can build a pair and prove that it survives a failure. Now run `halab drill` on your own files.
-    discussion: 3
+    opening: 6
+    discussion: 5
+    closing: 3
     days:
       - [silence-sync, lose-one-prometheus, three-ways-to-leave, when-will-it-ring, page-twice, tell-every-one,
-         {break: 15}, one-label-too-many, watchdog, lose-an-alert, split-brain, silence-in-a-split, two-histories,
+         {break: 15}, one-label-too-many, watchdog, split-brain, two-histories,
          {break: 15}, false-all-clear, rolling-upgrade, four-mistakes, build-a-pair]
 
   - id: two-days
     title: Two days
     about: How pairs work on the first day. Operations, Kubernetes and long-term stores on the second.
     ending: You can build, upgrade and diagnose a pair, also on Kubernetes and with a store. Add `halab drill` to the CI of your own files.
+    opening: 6
     discussion: 7
+    closing: 3
     days:
       - [silence-sync, lose-one-prometheus, three-ways-to-leave, when-will-it-ring, page-twice,
          {break: 15}, tell-every-one, one-label-too-many, ill-pager, watchdog, lose-an-alert,

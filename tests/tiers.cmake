@@ -7,8 +7,8 @@ halab_exclude_from_quick_tier(vectors ".*_vector")
 # These need a program that the quick tier does not install, or a privilege such as creating a network device.
 halab_exclude_from_quick_tier(external
     "oracle\\..*" "web\\..*" ".*_oracle"
-    app.course_day app.decimal_comma app.recordings app.worlds base.workbook export.debian_runs export.export_checks
-    deploy.fields export.export_cluster export.export_operator
+    app.course_day app.decimal_comma app.recordings app.vote_page app.worlds base.workbook export.debian_runs
+    export.export_checks deploy.fields export.export_cluster export.export_operator
     export.export_programs export.export_proof host.loopback host.program_world installed.completion installed.pages lab.guest
     prometheus.web_pages scripts.lint_selection scripts.namespaces scripts.test_run terminal.real_terminal)
 
@@ -24,7 +24,7 @@ halab_exclude_from_quick_tier(slow
     app.several_answers app.sharing app.silence_tools app.state_picture app.states app.step_again app.step_charts
     app.story app.time app.translated_window app.trial app.unsaved_work app.variation_view app.watching app.window_size
     app.evidence app.lesson_layout app.picture_truth app.picture_rules app.designer app.step_stage app.demo app.drawing app.moment_hold
-    app.calm_view app.talk app.four_uses export_trial.renaming
+    app.calm_view app.talk app.talk_room app.four_uses export_trial.renaming
     rootcause.verdict_properties rootcause.address_changes lab.weak_spots
     pairing.check_agrees drill.one_verdict rootcause.design_sweep
     rootcause.drill_fidelity rootcause.drill_mutants export.export_meaning export_trial.export_trial

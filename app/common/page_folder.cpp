@@ -3,6 +3,7 @@
 #include "base/compression.h"
 #include "common/data_folder.h"
 #include "common/user_settings.h"
+#include "common/web_archive.h"
 
 #include <QCoreApplication>
 #include <QDateTime>
@@ -83,25 +84,30 @@ Status validateWebBuild(const std::string& folder)
 
 Result<std::string> findWebBuild()
 {
-    Status checked = fail(ErrorKind::NotFound,
-        WebBuildText::tr("This installation has no web app. In the source folder, the command web/build.sh builds it. "
-                         "Or unpack halab-VERSION-web.tar.gz, from Releases on the site where you got HA Lab.")
-            .toStdString());
+    std::string problem = WebBuildText::tr("This installation has no web app.").toStdString();
     for (const auto& folder :
         {webFolder(), userSettings().value(QStringLiteral("pageFolder")).toString().toStdString()}) {
-        if (folder.empty())
+        if (!QFileInfo::exists(QString::fromStdString(folder)))
             continue;
-        checked = validateWebBuild(folder);
+        const auto checked = validateWebBuild(folder);
         if (checked)
             return folder;
+        problem = checked.error().message;
     }
-    return tl::unexpected(checked.error());
+    const auto advice = WebBuildText::tr(
+        "The quickest way to get it is halab-VERSION-web.tar.gz, from Releases on the site where you got HA Lab. In "
+        "the "
+        "source folder, the command web/build.sh builds it. That takes about an hour on two cores, and needs root "
+        "except on Debian 13.");
+    return fail(ErrorKind::NotFound, problem + ' ' + advice.toStdString());
 }
 
-Status saveWebBuildFolder(const std::string& folder)
+Status saveWebBuildFolder(const std::string& folderOrArchive)
 {
-    HALAB_TRY(validateWebBuild(folder));
-    const auto absolutePath = QFileInfo(QString::fromStdString(folder)).absoluteFilePath();
+    const auto folder = unpackWebArchive(folderOrArchive);
+    HALAB_TRY(folder);
+    HALAB_TRY(validateWebBuild(*folder));
+    const auto absolutePath = QFileInfo(QString::fromStdString(*folder)).absoluteFilePath();
     userSettings().setValue(QStringLiteral("pageFolder"), absolutePath);
     return {};
 }

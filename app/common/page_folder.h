@@ -14,9 +14,11 @@ namespace halab::app {
 Status validateWebBuild(const std::string& folder);
 
 /// Returns the folder of a valid web build: the installed one, or else the one saved with saveWebBuildFolder().
+/// The error says how to get one.
 Result<std::string> findWebBuild();
 
-/// Checks that `folder` contains a valid web build of HA Lab, and saves its path in the user's settings.
-Status saveWebBuildFolder(const std::string& folder);
+/// Checks that a folder or a release's web archive contains a valid web build of HA Lab, and saves the folder in the
+/// user's settings.
+Status saveWebBuildFolder(const std::string& folderOrArchive);
 
 } // namespace halab::app

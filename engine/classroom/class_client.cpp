@@ -1,6 +1,7 @@
 #include "classroom/class_client.h"
 
 #include <algorithm>
+#include <utility>
 
 namespace halab::classroom {
 
@@ -122,6 +123,17 @@ void ClassClient::setProgress(const StudentProgress& progress)
         m_queuedProgress.size() < queuedProgressMax)
         m_queuedProgress.push_back(m_progress);
     m_progress = progress;
+    reportSoon();
+}
+
+void ClassClient::vote(const Vote& vote)
+{
+    m_vote = vote;
+    reportSoon();
+}
+
+void ClassClient::reportSoon()
+{
     m_hasUnreportedProgress = true;
     if (m_isJoining || m_isConnectionLost || m_pendingRequest || m_hasLeft)
         return; // the next report will include it
@@ -134,11 +146,13 @@ void ClassClient::sendReport()
     m_reportedAt = m_transport.clock.elapsed();
     m_hasUnreportedProgress = !m_queuedProgress.empty();
     m_sentProgress = m_hasUnreportedProgress ? m_queuedProgress.front() : m_progress;
+    m_sentVote = m_vote;
     StudentReport report{.ticket = m_joinRequest.ticket,
         .lastCommandNumber = m_lastCommandNumber,
         .progress = m_sentProgress,
         .clientId = m_joinRequest.clientId,
-        .taskBlocker = m_taskBlocker};
+        .taskBlocker = m_taskBlocker,
+        .vote = m_vote};
     auto text = toJson(report);
     if (m_isWatched && m_callbacks.captureLabPreview) {
         report.labPreview = m_callbacks.captureLabPreview();
@@ -171,6 +185,8 @@ void ClassClient::onReportResponse(const Result<ClassTransport::Response>& respo
     m_isConnectionLost = false;
     m_retryDelay = reportIntervalMin;
     m_acknowledgedProgress = m_sentProgress;
+    if (m_vote == m_sentVote)
+        m_vote = {};
     if (!m_queuedProgress.empty() && m_queuedProgress.front() == m_acknowledgedProgress)
         m_queuedProgress.pop_front();
     scheduleReport(m_hasUnreportedProgress ? reportIntervalMin : reportInterval);
@@ -191,6 +207,8 @@ void ClassClient::applyReply(const ReportResponse& reply)
     if (reply.isWatched && !m_isWatched)
         scheduleReport(reportIntervalMin); // the teacher is waiting for the preview
     setWatched(reply.isWatched);
+    if (std::exchange(m_ballot, reply.ballot) != reply.ballot && m_callbacks.onBallotChanged)
+        m_callbacks.onBallotChanged(m_ballot);
     if (reply.isFrozen != m_isFrozen) {
         m_isFrozen = reply.isFrozen;
         if (m_callbacks.onFrozenChanged)

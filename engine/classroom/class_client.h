@@ -42,6 +42,8 @@ public:
         std::function<LabPreview()> captureLabPreview = {};
         /// Called when another window has taken over this student's session. The client stops retrying.
         std::function<void()> onDisplaced = {};
+        /// Called when the presentation's question, or this student's counted answer, changes.
+        std::function<void(const Ballot&)> onBallotChanged = {};
     };
 
     ClassClient(ClassTransport transport, JoinRequest joinRequest, Callbacks callbacks);
@@ -53,6 +55,8 @@ public:
     /// The queue holds at most queuedProgressMax entries.
     void setProgress(const StudentProgress& progress);
     void setTaskBlocker(TaskBlocker blocker) { m_taskBlocker = blocker; }
+    /// Sends `vote` with each report until the class has received it.
+    void vote(const Vote& vote);
     /// Changes the student's name without leaving the class, and calls `onJoined` again.
     void rename(const std::string& name);
     /// Downloads the lab that the teacher assigned in `task`, cancelling any download in progress. If the callback
@@ -73,6 +77,7 @@ private:
     void notifyDisplaced() const;
     void setWatched(bool on);
     void scheduleReport(Duration delay);
+    void reportSoon();
 
     ClassTransport m_transport;
     JoinRequest m_joinRequest;
@@ -85,6 +90,8 @@ private:
     /// The student's final progress in earlier exercises, waiting to be reported to the teacher. It is sent before
     /// m_progress.
     std::deque<StudentProgress> m_queuedProgress;
+    Vote m_vote, m_sentVote;
+    Ballot m_ballot;
     TaskBlocker m_taskBlocker = TaskBlocker::None;
     std::uint64_t m_lastCommandNumber = 0;
     Duration m_reportedAt{}, m_retryDelay = reportIntervalMin;

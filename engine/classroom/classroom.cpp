@@ -1,9 +1,9 @@
 #include "classroom/classroom.h"
 
 #include "base/hash.h"
-#include "base/html.h"
+#include "base/json.h"
 #include "classroom/origin_check.h"
-#include "classroom/plain_page.h"
+#include "classroom/vote_page.h"
 
 namespace halab::classroom {
 
@@ -88,7 +88,7 @@ Result<std::unique_ptr<Classroom>> Classroom::open(
     std::unique_ptr<Classroom> instance(new Classroom(host, task, webAppFolder));
     const http::Limits limits{.headerBytesMax = 16 * 1024,
         .bodyBytesMax = bodyBytesMax,
-        .connectionsMax = connectionsPerBrowser * Roster::seatsMax,
+        .connectionsMax = connectionsPerBrowser * Roster::seatsMax + 2 * Audience::phonesMax,
         .pipelineMax = 4,
         .requestTimeout = std::chrono::seconds{10},
         .idleTimeout = std::chrono::seconds{30}};
@@ -106,6 +106,7 @@ Result<std::unique_ptr<Classroom>> Classroom::open(
 void Classroom::pollAbsentSeats()
 {
     m_roster.markAbsentSeats(now());
+    std::erase_if(m_phoneLimiters, [this](const auto& entry) { return !m_roster.audience().hasPhone(entry.first); });
     m_pollTimer = m_host.clock().after(std::chrono::seconds{1}, [this] { pollAbsentSeats(); });
 }
 
@@ -113,18 +114,20 @@ void Classroom::handleRequest(const http::Request& request, const http::Responde
 {
     if (request.path.starts_with("/class/"))
         return responder.send(handleApiRequest(request));
+    if (request.method == "GET" || request.method == "HEAD")
+        if (auto file = findVotePageFile(request.path == "/" && !m_webApp ? votePagePath : request.path))
+            return responder.send(std::move(*file));
     if (m_webApp)
         return m_webApp->serve(request, responder);
-    const bool isIndexPage = request.path == "/" && (request.method == "GET" || request.method == "HEAD");
-    responder.send(isIndexPage ? joinInstructionsPage(request)
-                               : errorResponse(404, "This is a class of HA Lab; there is nothing here."));
+    responder.send(errorResponse(404, "This is a class of HA Lab; there is nothing here."));
 }
 
 http::Response Classroom::handleApiRequest(const http::Request& request)
 {
     if (request.path == classPath && request.method == "GET")
         return jsonResponse("{\"class\":1}");
-    if (request.path != joinPath && request.path != reportPath && request.path != leavePath && request.path != labPath)
+    if (request.path != joinPath && request.path != reportPath && request.path != leavePath &&
+        request.path != labPath && request.path != votePath)
         return errorResponse(
             404, "This class does not know this request. Perhaps your HA Lab is newer than your teacher's.");
     if (request.method != "POST")
@@ -134,6 +137,8 @@ http::Response Classroom::handleApiRequest(const http::Request& request)
             "Only the web app at http://" + address().toString() + " can take part in this class. Open this address.");
     if (request.path == labPath)
         return handleLabChunk(request);
+    if (request.path == votePath)
+        return handleVote(request);
     return request.path == joinPath ? handleJoin(request) : handleReportOrLeave(request);
 }
 
@@ -186,16 +191,24 @@ http::Response Classroom::handleLabChunk(const http::Request& request)
         .body = m_labBytes.substr(chunkRequest->offset, bodyBytesMax)};
 }
 
-/// Returns a page that explains how to join with the installed program. Browsers get it if the web app is not
-/// available.
-http::Response Classroom::joinInstructionsPage(const http::Request& request) const
+/// Counts a phone's vote, if the request has one, and responds with its ballot.
+http::Response Classroom::handleVote(const http::Request& request)
 {
-    const auto* hostHeader = request.headers.find("Host");
-    const auto joinAddress = escapeHtml(hostHeader ? truncateToLine(*hostHeader, idBytesMax) : address().toString());
-    return plainPage("This is a class of HA Lab", "To join it, start HA Lab on your machine with",
-        "<pre style=\"font-size:1.2em\">halab --class " + joinAddress +
-            "</pre><p>or choose <b>Class, Join a class…</b> in its window and type this address, or the code on the "
-            "wall.</p>");
+    if (request.body.size() > voteBytesMax)
+        return errorResponse(413, "The vote is too long (limit: " + std::to_string(voteBytesMax) + " bytes).");
+    const auto message = json::parse(request.body);
+    if (!message)
+        return errorResponse(400, message.error().message);
+    auto& audience = m_roster.audience();
+    const auto voter = (*message)["voter"].text();
+    if (const auto admitted = audience.admitPhone(voter, now()); !admitted)
+        return errorResponse(httpStatusOf(admitted.error().kind), admitted.error().message);
+    if (!m_phoneLimiters[voter].tryAcquire(m_host.clock().elapsed(), requestsPerPhoneMax))
+        return errorResponse(429, "Too many requests.");
+    audience.cast(voter, parseVote(*message));
+    json::Writer out;
+    writeJson(out, audience.ballotFor(voter));
+    return jsonResponse(out.take());
 }
 
 } // namespace halab::classroom

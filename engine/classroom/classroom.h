@@ -3,8 +3,9 @@
 // The teacher's side of a class: a small HTTP server that the students' windows report to. It runs on the thread of its
 // host.
 //
-// It also serves the browser build of HA Lab, which takes part like the installed program. Requests from pages of other
-// origins are rejected. Other machines can reach it only if the user has chosen such an address.
+// It also serves the browser build of HA Lab, which takes part like the installed program, and the voting page.
+// Requests from pages of other origins are rejected. Other machines can reach it only if the user has chosen such an
+// address.
 
 #include "classroom/roster.h"
 #include "host/host.h"
@@ -16,17 +17,18 @@
 #include <memory>
 #include <optional>
 #include <string>
+#include <unordered_map>
 
 namespace halab::classroom {
 
 class Classroom {
 public:
-    /// Rate limits, in requests per second: progress reports per student, downloads of lab chunks per student, and
-    /// requests to join the class. The size limits are in messages.h.
-    static constexpr std::size_t reportsPerSeatMax = 10, chunksPerSeatMax = 20, joinsMax = 60;
+    /// Rate limits, in requests per second: progress reports per student, downloads of lab chunks per student,
+    /// requests to join the class, and requests per phone. The size limits are in messages.h.
+    static constexpr std::size_t reportsPerSeatMax = 10, chunksPerSeatMax = 20, joinsMax = 60, requestsPerPhoneMax = 5;
 
     /// Starts the server. Port 0 selects a free port. `webAppFolder` contains the browser build; without it, browsers
-    /// get instructions for joining with the installed program. Returns the system's error, for example if the port is
+    /// get the voting page instead. Returns the system's error, for example if the port is
     /// in use.
     static Result<std::unique_ptr<Classroom>> open(
         Host& host, SocketAddress address, const ClassTask& task, const std::string& webAppFolder = {});
@@ -63,7 +65,7 @@ private:
     http::Response handleJoin(const http::Request& request);
     http::Response handleReportOrLeave(const http::Request& request);
     http::Response handleLabChunk(const http::Request& request);
-    http::Response joinInstructionsPage(const http::Request& request) const;
+    http::Response handleVote(const http::Request& request);
     void pollAbsentSeats();
 
     Host& m_host;
@@ -74,6 +76,7 @@ private:
     /// Per-student rate limiters for progress reports and for downloads of lab chunks. Keyed by session token (ticket);
     /// unknown tokens get no entry.
     std::map<std::string, RateLimiter> m_reportLimiters, m_chunkLimiters;
+    std::unordered_map<std::string, RateLimiter> m_phoneLimiters; ///< By voter, for the phones that are present.
     RateLimiter m_joinLimiter;
     Timer m_pollTimer;
 };

@@ -114,6 +114,8 @@ void writeJson(json::Writer& out, const StudentProgress& progress)
         out.key(question).beginObject().field("value", answer.value).field("right", answer.isRight);
         if (!answer.correctedValue.empty())
             out.field("first", answer.correctedValue);
+        if (answer.fullPoints > 0)
+            out.field("points", answer.points).field("full", answer.fullPoints);
         out.field("wrong", answer.wrongAttempts).endObject();
     }
     out.endObject().endObject();
@@ -139,7 +141,9 @@ StudentProgress parseProgress(const json::Value& value)
                 .value = truncateToLine(answer["value"].text(), answerBytesMax),
                 .isRight = answer["right"].boolOr(false),
                 .wrongAttempts = clampedIntOf(answer["wrong"], 0, pointsMax, 0),
-                .correctedValue = truncateToLine(answer["first"].text(), answerBytesMax)};
+                .correctedValue = truncateToLine(answer["first"].text(), answerBytesMax),
+                .points = clampedIntOf(answer["points"], 0, pointsMax, 0),
+                .fullPoints = clampedIntOf(answer["full"], 0, pointsMax, 0)};
         }
     }
     return out;
@@ -184,6 +188,8 @@ std::string toJson(const StudentReport& report)
     writeJson(out, report.progress);
     if (report.labPreview)
         writeJson(out.key("picture"), *report.labPreview);
+    if (report.vote)
+        writeJson(out.key("vote"), *report.vote);
     out.field("attempt", report.clientId)
         .field("hindrance", taskBlockerNames.at(static_cast<std::size_t>(report.taskBlocker)));
     out.endObject();
@@ -210,8 +216,10 @@ std::string toJson(const ReportResponse& reply)
         writeJson(out, command.task);
         out.endObject();
     }
-    out.endArray().endObject();
-    return out.take();
+    out.endArray();
+    if (!reply.ballot.question.empty())
+        writeJson(out.key("ballot"), reply.ballot);
+    return out.endObject().take();
 }
 
 Result<JoinRequest> parseJoinRequest(std::string_view json)
@@ -247,6 +255,8 @@ Result<StudentReport> parseStudentReport(std::string_view json)
         .progress = parseProgress((*value)["progress"])};
     if (const auto& preview = (*value)["picture"]; preview.object())
         out.labPreview = parseLabPreview(preview);
+    if (const auto& vote = (*value)["vote"]; vote.object())
+        out.vote = parseVote(vote);
     out.clientId = truncateToLine((*value)["attempt"].text(), idBytesMax);
     if (const auto* const known = std::ranges::find(taskBlockerNames, (*value)["hindrance"].text());
         known != taskBlockerNames.end())
@@ -270,6 +280,7 @@ Result<ReportResponse> parseReportResponse(std::string_view json)
     ReportResponse out;
     out.isFrozen = (*value)["frozen"].boolOr(false);
     out.isWatched = (*value)["watched"].boolOr(false);
+    out.ballot = parseBallot((*value)["ballot"]);
     const auto& orders = (*value)["orders"];
     for (std::size_t i = 0; i < std::min(orders.size(), commandsMax); ++i) {
         const auto& command = orders.at(i);

@@ -4,6 +4,7 @@
 // progress, points and answers. The parsers limit all sizes, and texts are always treated as plain text.
 
 #include "base/result.h"
+#include "classroom/ballot.h"
 #include "classroom/lab_preview.h"
 
 #include <chrono>
@@ -21,10 +22,10 @@ inline constexpr std::uint16_t defaultClassPort = 7410;
 /// class. Students' clients POST to its subpaths.
 inline constexpr char classPath[] = "/class/1";
 inline constexpr char joinPath[] = "/class/1/join", reportPath[] = "/class/1/report", leavePath[] = "/class/1/leave";
-inline constexpr char labPath[] = "/class/1/lab";
+inline constexpr char labPath[] = "/class/1/lab", votePath[] = "/class/1/vote";
 
 // Size limits that both sides enforce.
-inline constexpr std::size_t bodyBytesMax = 48 * 1024;
+inline constexpr std::size_t bodyBytesMax = 48 * 1024, voteBytesMax = 1024;
 inline constexpr std::size_t nameBytesMax = 80, idBytesMax = 80, answerBytesMax = 160, textBytesMax = 1000;
 inline constexpr std::size_t answersMax = 40, commandsMax = 20, courseBytesMax = 160;
 /// The maximum size of a packed lab that students download. The lab is transferred in chunks of bodyBytesMax.
@@ -39,6 +40,9 @@ struct StudentAnswer {
     bool isRight = false;
     int wrongAttempts = 0;
     std::string correctedValue = {}; ///< The first answer, if `value` has replaced it.
+    /// The points that the question's check has earned, and those for a right first answer. Each wrong one halves them.
+    /// Both are 0 for other kinds of scoring, and from older clients.
+    int points = 0, fullPoints = 0;
 
     const std::string& firstValue() const { return correctedValue.empty() ? value : correctedValue; }
 
@@ -132,6 +136,7 @@ struct StudentReport {
     /// download labs either.
     std::string clientId = {};
     TaskBlocker taskBlocker = TaskBlocker::None;
+    std::optional<Vote> vote = {}; ///< std::nullopt from older clients, which cannot vote
 };
 
 /// A student's request to download part of the lab that the teacher assigned, starting at byte `offset`. The response
@@ -146,6 +151,7 @@ struct ReportResponse {
     /// True while the teacher has frozen this student's lab.
     bool isFrozen = false;
     bool isWatched = false; ///< the teacher is watching, so the next reports must include a LabPreview
+    Ballot ballot = {}; ///< empty unless the presentation shows a question
 };
 
 void writeJson(json::Writer& out, const StudentProgress& progress);

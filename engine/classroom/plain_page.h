@@ -1,6 +1,6 @@
 #pragma once
 
-// Builds the simple HTML pages that the class server and the reachability test show to browsers.
+// Builds the simple HTML page that the reachability test shows to browsers.
 
 #include "host/http/message.h"
 
@@ -9,7 +9,7 @@
 
 namespace halab::classroom {
 
-/// Returns a mobile-friendly page without scripts. `title` and `text` are escaped. `markup` is appended unescaped.
-http::Response plainPage(std::string_view title, std::string_view text, std::string_view markup = {});
+/// Returns a mobile-friendly page without scripts. `title` and `text` are escaped.
+http::Response plainPage(std::string_view title, std::string_view text);
 
 } // namespace halab::classroom

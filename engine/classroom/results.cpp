@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <array>
 #include <cmath>
+#include <map>
 #include <set>
 #include <vector>
 
@@ -40,6 +41,19 @@ std::vector<ExerciseResult> resultsInStartOrder(const Seat& seat)
     return results;
 }
 
+/// Returns the votes of the demos by lab and question, each as a text such as "disk: 3; gossip: 11".
+std::map<std::string, std::map<std::string, std::string>> formatTallies(const Audience& audience)
+{
+    std::map<std::string, std::map<std::string, std::string>> out;
+    for (const auto& poll : audience.polls()) {
+        for (const auto& [answer, count] : poll.tally()) {
+            auto& cell = out[poll.question.lab][poll.question.id];
+            cell += (cell.empty() ? "" : "; ") + answer + ": " + std::to_string(count);
+        }
+    }
+    return out;
+}
+
 } // namespace
 
 std::string formatResultsCsv(const Roster& roster)
@@ -49,6 +63,10 @@ std::string formatResultsCsv(const Roster& roster)
         for (const auto& [lab, result] : seat.results)
             for (const auto& [question, answer] : result.progress.answers)
                 questions.insert(question);
+    const auto tallies = formatTallies(roster.audience());
+    for (const auto& [lab, cells] : tallies)
+        for (const auto& [question, cell] : cells)
+            questions.insert(question);
     std::string out = "seat,name,exercise,steps done,steps,points,minutes,hints taken,hints sent";
     for (const auto& question : questions)
         out += ',' + escapeCsvCell(question);
@@ -68,6 +86,12 @@ std::string formatResultsCsv(const Roster& roster)
             }
             out += "\r\n";
         }
+    }
+    for (const auto& [lab, cells] : tallies) {
+        out += ",audience," + escapeCsvCell(lab) + ",,,,,,";
+        for (const auto& question : questions)
+            out += ',' + (cells.contains(question) ? escapeCsvCell(cells.at(question)) : std::string());
+        out += "\r\n";
     }
     return out;
 }

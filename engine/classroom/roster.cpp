@@ -1,5 +1,6 @@
 #include "classroom/roster.h"
 
+#include "classroom/first_answers.h"
 #include "classroom/saved_class.h"
 
 #include <algorithm>
@@ -29,19 +30,6 @@ const StudentAnswer* Seat::answerTo(const std::string& lab, const std::string& q
             return &candidate->answers.at(question);
     return nullptr;
 }
-
-namespace {
-
-/// Restores the first answers, which a student's lab forgets when it is continued or started over.
-StudentProgress withFirstAnswers(StudentProgress progress, const Seat& seat)
-{
-    for (auto& [question, answer] : progress.answers)
-        if (const auto* known = seat.answerTo(progress.lab, question))
-            answer.correctedValue = known->firstValue() == answer.value ? "" : known->firstValue();
-    return progress;
-}
-
-} // namespace
 
 Duration Seat::stuckFor(Time now) const
 {
@@ -248,8 +236,25 @@ Result<ReportResponse> Roster::report(const StudentReport& report, Time now)
     constexpr std::size_t commandsPerResponse = 2; // limits the response size; the rest follow in later responses
     const auto end = session.pendingCommands.begin() +
         static_cast<std::ptrdiff_t>(std::min(commandsPerResponse, session.pendingCommands.size()));
-    return ReportResponse{
+    ReportResponse response{
         .commands = {session.pendingCommands.begin(), end}, .isFrozen = seat.isFrozen, .isWatched = isWatched};
+    if (report.vote) {
+        const auto voter = Audience::voterOfSeat(seat.number);
+        m_audience.admitSeat(seat.number, now);
+        m_audience.cast(voter, *report.vote);
+        if (m_audience.shownPoll())
+            response.ballot = m_audience.ballotFor(voter);
+    }
+    return response;
+}
+
+void Roster::showToAudience(AudienceScreen screen)
+{
+    m_audience.show(std::move(screen));
+    const auto* question = m_audience.openQuestion();
+    for (const auto& [number, seat] : m_seats)
+        if (const auto* answer = question ? seat.answerTo(question->lab, question->id) : nullptr)
+            m_audience.presume(Audience::voterOfSeat(number), answer->firstValue());
 }
 
 /// Stores the student's current progress as their result for the exercise, unless an earlier result is better. Once the
@@ -384,6 +389,7 @@ void Roster::restore(const SavedClass& saved)
 {
     constexpr std::uint64_t unsavedCommandsMax = 1000; // skips the numbers of commands sent after the last save
     m_lastCommandNumber = saved.lastCommandNumber + unsavedCommandsMax;
+    m_audience.restore(saved.polls);
     for (const auto& [seat, ticket] : saved.seats) {
         if (ticket.empty() || m_sessionsByTicket.contains(ticket) || !m_seats.emplace(seat.number, seat).second)
             continue;
@@ -397,6 +403,7 @@ void Roster::restore(const SavedClass& saved)
 bool Roster::markAbsentSeats(Time now)
 {
     m_lastPollAt = now;
+    m_audience.forgetAbsentVoters(now);
     const auto before = m_revision;
     for (auto& [number, seat] : m_seats) {
         if (!seat.isConnected || now - seat.lastContactAt < disconnectTimeout)

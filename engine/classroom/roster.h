@@ -4,6 +4,7 @@
 // instantly. The window saves a copy until the class is closed (see saved_class.h).
 
 #include "base/time.h"
+#include "classroom/audience.h"
 #include "classroom/messages.h"
 
 #include <deque>
@@ -138,6 +139,11 @@ public:
     /// too old to support previews.
     bool cannotBeWatched() const { return !m_labPreview && m_reportsWithoutPreview >= missingPreviewsMax; }
 
+    Audience& audience() { return m_audience; }
+    const Audience& audience() const { return m_audience; }
+    /// Shows `screen` to the audience. Until they vote, students count with the first answer from their own labs.
+    void showToAudience(AudienceScreen screen);
+
     /// Marks a student as disconnected if their client has been silent for disconnectTimeout. Returns true if any
     /// student was marked.
     bool markAbsentSeats(Time now);
@@ -152,7 +158,7 @@ public:
     void restore(const SavedClass& saved);
     std::vector<int> seatNumbers() const;
     /// Returns a counter that increases whenever the roster has something new to display.
-    std::uint64_t revision() const { return m_revision; }
+    std::uint64_t revision() const { return m_revision + m_audience.revision(); }
     /// Returns a counter that increases whenever the teacher's preview of a student's lab may have changed.
     std::uint64_t previewRevision() const { return m_previewRevision; }
 
@@ -187,6 +193,7 @@ private:
     ClassTask m_task;
     std::function<std::string()> m_makeTicket;
     std::map<int, Seat> m_seats;
+    Audience m_audience;
     std::map<std::string, SeatSession> m_sessionsByTicket;
     /// The session tokens (tickets) of students who were removed from the class.
     std::set<std::string> m_revokedTickets;

@@ -83,6 +83,10 @@ std::string serializeClass(const Roster& roster, Time now)
     out.key("seats").beginArray();
     for (const auto& [number, seat] : roster.seats())
         writeSeat(out, seat, roster.ticketOf(number));
+    out.endArray().key("polls").beginArray();
+    for (const auto& poll : roster.audience().polls())
+        if (!poll.answers.empty())
+            classroom::writeJson(out, poll);
     out.endArray().endObject();
     return out.take();
 }
@@ -101,6 +105,9 @@ Result<SavedClass> parseSavedClass(std::string_view json)
     for (std::size_t i = 0; i < std::min(seats.size(), Roster::seatsMax); ++i)
         if (auto seat = parseSeat(seats.at(i)); seat.number > 0 && !isZero(seat.joinedAt))
             out.seats.emplace_back(std::move(seat), seats.at(i)["ticket"].text());
+    const auto& polls = (*value)["polls"];
+    for (std::size_t i = 0; i < std::min(polls.size(), Audience::pollsMax); ++i)
+        out.polls.push_back(parseAudiencePoll(polls.at(i)));
     return out;
 }
 

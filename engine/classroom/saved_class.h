@@ -18,6 +18,7 @@ struct SavedClass {
     std::uint64_t lastCommandNumber = 0;
     /// Each student's record and authentication token. Activity logs are not saved.
     std::vector<std::pair<Seat, std::string>> seats = {};
+    std::vector<AudiencePoll> polls = {}; ///< Only those with votes.
 };
 
 /// Returns the current state of the class as JSON.

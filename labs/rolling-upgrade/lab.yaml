@@ -442,7 +442,7 @@ steps:
         - id: plan
           before: args.set
           point: [alertmanager-2]
-          alerts: [PageSlow]
+          alerts: [app-2]
           say: PageSlow is inhibited again. We will add a flag to alertmanager-2.
           notes: Ask what it should wait for after a start. People say its peer, but it needs Prometheus.
         - id: flag

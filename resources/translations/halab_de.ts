@@ -958,6 +958,10 @@
         <source>no</source>
         <translation>nein</translation>
     </message>
+    <message>
+        <source>Votes</source>
+        <translation>Stimmen</translation>
+    </message>
 </context>
 <context>
     <name>ClusterStart</name>
@@ -12705,10 +12709,6 @@ hochverfügbar</translation>
         <translation>Das ganze Paar</translation>
     </message>
     <message>
-        <source>%1 for exercises and %2 for demos</source>
-        <translation>%1 für Übungen und %2 für Demos</translation>
-    </message>
-    <message>
         <source>Your turn</source>
         <translation>Du bist dran</translation>
     </message>
@@ -12805,10 +12805,6 @@ hochverfügbar</translation>
         <translation>Position 1 wartet</translation>
     </message>
     <message>
-        <source>Each has a position. Position 0 sends at once, and position 1 waits 15 s.</source>
-        <translation>Jeder hat eine Position. Position 0 sendet sofort, Position 1 wartet 15 s.</translation>
-    </message>
-    <message>
         <source>The members are sorted by name. The wait is the flag `--cluster.peer-timeout`.</source>
         <translation>Die Mitglieder sind nach Namen sortiert. Die Wartezeit ist das Flag `--cluster.peer-timeout`.</translation>
     </message>
@@ -12827,10 +12823,6 @@ hochverfügbar</translation>
     <message>
         <source>Point at each server and each link, and ask what happens if it fails.</source>
         <translation>Zeig auf jeden Server und jede Verbindung, und frag, was bei ihrem Ausfall passiert.</translation>
-    </message>
-    <message>
-        <source>A checklist for production</source>
-        <translation>Eine Checkliste für den Betrieb</translation>
     </message>
     <message>
         <source>Two machines, each with a Prometheus and an Alertmanager</source>
@@ -14050,6 +14042,123 @@ hochverfügbar</translation>
         <source>%1 received no heartbeat for %2</source>
         <translation>%1 erhielt %2 lang keinen Heartbeat</translation>
     </message>
+    <message>
+        <source>How to get HA Lab, and take part</source>
+        <translation>So bekommst du HA Lab und machst mit</translation>
+    </message>
+    <message>
+        <source>To vote, open the address of the class on your phone.</source>
+        <translation>Zum Abstimmen öffne die Adresse der Klasse auf deinem Handy.</translation>
+    </message>
+    <message>
+        <source>Then choose Class, Join a class… and enter the address.</source>
+        <translation>Wähle dann Klasse, Einer Klasse beitreten… und gib die Adresse ein.</translation>
+    </message>
+    <message>
+        <source>If the class has the web app, a browser is enough for both.</source>
+        <translation>Hat die Klasse die Web-App, genügt für beides ein Browser.</translation>
+    </message>
+    <message>
+        <source>Press A to let the audience in. A first build takes several minutes, so ask for it before the day. Two people can share a laptop.</source>
+        <translation>Drücke A, um das Publikum einzulassen. Der erste Build dauert einige Minuten, bitte also vorab darum. Zwei Personen können sich einen Laptop teilen.</translation>
+    </message>
+    <message>
+        <source>%1 for exercises and %2 for the talk and its demos</source>
+        <translation>%1 für Übungen und %2 für den Vortrag und seine Demos</translation>
+    </message>
+    <message>
+        <source>watches the pair</source>
+        <translation>wacht über beide</translation>
+    </message>
+    <message>
+        <source>Each has a position. Position 0 sends at once, and position 1 waits 15 s. Our exercises shorten such waits.</source>
+        <translation>Jeder hat eine Position. Position 0 sendet sofort, Position 1 wartet 15 s. Unsere Übungen kürzen solche Wartezeiten.</translation>
+    </message>
+    <message>
+        <source>sends to 9093</source>
+        <translation>sendet an 9093</translation>
+    </message>
+    <message>
+        <source>gossips on 9094</source>
+        <translation>Gossip auf 9094</translation>
+    </message>
+    <message>
+        <source>A checklist for building the pair</source>
+        <translation>Eine Checkliste für den Aufbau des Paars</translation>
+    </message>
+    <message>
+        <source>A checklist for running the pair</source>
+        <translation>Eine Checkliste für den Betrieb des Paars</translation>
+    </message>
+    <message>
+        <source>Each server keeps its data on a volume that survives a restart</source>
+        <translation>Jeder Server hält seine Daten auf einem Volume, das einen Neustart übersteht</translation>
+    </message>
+    <message>
+        <source>Each Alertmanager has a start delay: `--dispatch.start-delay`</source>
+        <translation>Jeder Alertmanager hat eine Startverzögerung: `--dispatch.start-delay`</translation>
+    </message>
+    <message>
+        <source>Each Prometheus scrapes all four servers, and alerts on them</source>
+        <translation>Jeder Prometheus scrapt alle vier Server und alarmiert bei ihrem Ausfall</translation>
+    </message>
+    <message>
+        <source>The start delay must last until Prometheus has sent its alerts again. Older releases of Alertmanager lack the flag. `halab drill` tries these failures on your own files.</source>
+        <translation>Die Startverzögerung muss dauern, bis Prometheus seine Alarme erneut gesendet hat. Älteren Releases von Alertmanager fehlt das Flag. `halab drill` probiert diese Ausfälle mit deinen eigenen Dateien.</translation>
+    </message>
+    <message>
+        <source>%1 is damaged, or is not the archive halab-VERSION-web.tar.gz of a release.</source>
+        <translation>%1 ist beschädigt oder nicht das Archiv halab-VERSION-web.tar.gz eines Releases.</translation>
+    </message>
+    <message>
+        <source>You are in. The questions will appear here.</source>
+        <translation>Du bist dabei. Die Fragen erscheinen hier.</translation>
+    </message>
+    <message>
+        <source>Sending your vote…</source>
+        <translation>Deine Stimme wird gesendet…</translation>
+    </message>
+    <message>
+        <source>Your vote is in. Look at the screen.</source>
+        <translation>Deine Stimme ist gezählt. Schau nach vorn.</translation>
+    </message>
+    <message>
+        <source>The vote is closed. Look at the screen.</source>
+        <translation>Die Abstimmung ist beendet. Schau nach vorn.</translation>
+    </message>
+    <message>
+        <source>No connection. This page keeps trying.</source>
+        <translation>Keine Verbindung. Diese Seite versucht es weiter.</translation>
+    </message>
+    <message>
+        <source>The audience is full. This page keeps trying.</source>
+        <translation>Alle Plätze sind belegt. Diese Seite versucht es weiter.</translation>
+    </message>
+    <message>
+        <source>Open the address exactly as the screen shows it.</source>
+        <translation>Öffne die Adresse genau so, wie sie vorn steht.</translation>
+    </message>
+    <message>
+        <source>Vote</source>
+        <comment>a button</comment>
+        <translation>Abstimmen</translation>
+    </message>
+    <message>
+        <source>Voting needs JavaScript.</source>
+        <translation>Zum Abstimmen ist JavaScript nötig.</translation>
+    </message>
+    <message>
+        <source>To do the exercises with an installed HA Lab, run:</source>
+        <translation>Für die Übungen mit einem installierten HA Lab starte:</translation>
+    </message>
+    <message>
+        <source>For the exercises, install a release of HA Lab on Linux.</source>
+        <translation>Für die Übungen installiere ein Release von HA Lab unter Linux.</translation>
+    </message>
+    <message>
+        <source>In a clone of its sources, run `./run.sh` instead.</source>
+        <translation>In einem Klon der Quellen starte stattdessen `./run.sh`.</translation>
+    </message>
 </context>
 <context>
     <name>InspectorPages</name>
@@ -14924,8 +15033,12 @@ hochverfügbar</translation>
         <translation>Die Web-App in %1 ist unvollständig: %2 fehlt oder ist beschädigt.</translation>
     </message>
     <message>
-        <source>This installation has no web app. In the source folder, the command web/build.sh builds it. Or unpack halab-VERSION-web.tar.gz, from Releases on the site where you got HA Lab.</source>
-        <translation>Diese Installation hat keine Web-App. Im Quellordner baut der Befehl web/build.sh sie. Oder entpacke halab-VERSION-web.tar.gz, zu finden unter Releases auf der Website, von der du HA Lab hast.</translation>
+        <source>This installation has no web app.</source>
+        <translation>Diese Installation hat keine Web-App.</translation>
+    </message>
+    <message>
+        <source>The quickest way to get it is halab-VERSION-web.tar.gz, from Releases on the site where you got HA Lab. In the source folder, the command web/build.sh builds it. That takes about an hour on two cores, and needs root except on Debian 13.</source>
+        <translation>Am schnellsten geht es mit halab-VERSION-web.tar.gz, zu finden unter Releases auf der Website, von der du HA Lab hast. Im Quellordner baut der Befehl web/build.sh sie. Das dauert auf zwei Kernen etwa eine Stunde und braucht root, außer unter Debian 13.</translation>
     </message>
 </context>
 <context>
@@ -16813,6 +16926,41 @@ HA Lab hat keine Schrift, die sie drucken kann. Ein Bericht als Webseite behält
     <message>
         <source>This page of %1 was not recorded at that time.</source>
         <translation>Diese Seite von %1 wurde zu dieser Zeit nicht aufgezeichnet.</translation>
+    </message>
+</context>
+<context>
+    <name>halab::app::BallotCard</name>
+    <message>
+        <source>Your vote</source>
+        <translation>Deine Stimme</translation>
+    </message>
+    <message>
+        <source>Vote</source>
+        <translation>Abstimmen</translation>
+    </message>
+    <message>
+        <source>Enter a number.</source>
+        <translation>Gib eine Zahl ein.</translation>
+    </message>
+    <message>
+        <source>Your vote is in. Look at the screen.</source>
+        <translation>Deine Stimme ist gezählt. Schau nach vorn.</translation>
+    </message>
+    <message>
+        <source>Sending your vote…</source>
+        <translation>Deine Stimme wird gesendet…</translation>
+    </message>
+    <message>
+        <source>Your teacher asks: %1</source>
+        <translation>Deine Lehrkraft fragt: %1</translation>
+    </message>
+    <message>
+        <source>The vote is closed. Look at the screen.</source>
+        <translation>Die Abstimmung ist beendet. Schau nach vorn.</translation>
+    </message>
+    <message>
+        <source>You can change your vote until your teacher goes on.</source>
+        <translation>Du kannst deine Stimme ändern, bis deine Lehrkraft fortfährt.</translation>
     </message>
 </context>
 <context>
@@ -22307,6 +22455,14 @@ Firing: Alarme, die in Prometheus gerade firing sind.</translation>
         <source>%1 A moment ago:</source>
         <translation>%1 Gerade eben:</translation>
     </message>
+    <message>
+        <source>Let the audience in</source>
+        <translation>Publikum einlassen</translation>
+    </message>
+    <message>
+        <source>Show the address at which phones can vote (A)</source>
+        <translation>Die Adresse zeigen, unter der Handys abstimmen können (A)</translation>
+    </message>
 </context>
 <context>
     <name>halab::app::ProgressFile</name>
@@ -23004,6 +23160,13 @@ Firing: Alarme, die in Prometheus gerade firing sind.</translation>
     <message>
         <source>This lab uses real sockets and real time, so you cannot change its past. In the simulated runtime you can, and then compare both runs here.</source>
         <translation>Dieses Lab benutzt echte Sockets und echte Zeit, deshalb lässt sich seine Vergangenheit nicht ändern. In der simulierten Umgebung geht das, und du kannst beide Läufe hier vergleichen.</translation>
+    </message>
+</context>
+<context>
+    <name>halab::app::SceneView</name>
+    <message>
+        <source>times are shortened</source>
+        <translation>Zeiten sind verkürzt</translation>
     </message>
 </context>
 <context>
@@ -24113,6 +24276,29 @@ Zum Ansehen klicken</translation>
     </message>
 </context>
 <context>
+    <name>halab::app::TalkRoom</name>
+    <message>
+        <source>It is %1. We go on at %2.</source>
+        <translation>Es ist %1. Um %2 geht es weiter.</translation>
+    </message>
+    <message>
+        <source>Done: %1 of %2</source>
+        <translation>Fertig: %1 von %2</translation>
+    </message>
+    <message>
+        <source>%1 of %2 have voted.</source>
+        <translation>Abgestimmt: %1 von %2.</translation>
+    </message>
+    <message>
+        <source>Joined: %1</source>
+        <translation>Dabei: %1</translation>
+    </message>
+    <message>
+        <source>Only this machine can join.</source>
+        <translation>Nur dieser Rechner kann beitreten.</translation>
+    </message>
+</context>
+<context>
     <name>halab::app::TeacherStrip</name>
     <message>
         <source>Discard…</source>
@@ -24683,16 +24869,16 @@ Klicke, um die Verbindung zu trennen, wiederherzustellen oder zu verlangsamen</t
         <translation>Übung</translation>
     </message>
     <message>
-        <source>In HA Lab, choose Class, Join a class…</source>
-        <translation>Wähle in HA Lab: Klasse, Einer Klasse beitreten…</translation>
-    </message>
-    <message>
         <source>Open this address in a browser, or enter the code in HA Lab.</source>
         <translation>Öffne diese Adresse im Browser, oder gib in HA Lab den Code ein.</translation>
     </message>
     <message>
         <source>Joined: %1</source>
         <translation>Dabei: %1</translation>
+    </message>
+    <message>
+        <source>To vote, open this address on your phone. In HA Lab, choose Class, Join a class…</source>
+        <translation>Zum Abstimmen öffne diese Adresse auf dem Handy. Wähle in HA Lab: Klasse, Einer Klasse beitreten…</translation>
     </message>
 </context>
 <context>
@@ -24808,16 +24994,28 @@ Klicke, um die Verbindung zu trennen, wiederherzustellen oder zu verlangsamen</t
 <context>
     <name>halab::app::WebBuildNotice</name>
     <message>
-        <source>Students cannot join with a browser, only with an installed HA Lab. %1</source>
-        <translation>Studierende können nicht mit einem Browser beitreten, nur mit einem installierten HA Lab. %1</translation>
-    </message>
-    <message>
         <source>Choose the folder of the web app…</source>
         <translation>Ordner der Web-App wählen…</translation>
     </message>
     <message>
         <source>Choose the folder of the web app</source>
         <translation>Ordner der Web-App wählen</translation>
+    </message>
+    <message>
+        <source>Choose its archive…</source>
+        <translation>Ihr Archiv wählen…</translation>
+    </message>
+    <message>
+        <source>Choose the archive of the web app</source>
+        <translation>Das Archiv der Web-App wählen</translation>
+    </message>
+    <message>
+        <source>Archives (*.tar.gz)</source>
+        <translation>Archive (*.tar.gz)</translation>
+    </message>
+    <message>
+        <source>Browsers can vote, but the exercises need an installed HA Lab or the web app. %1</source>
+        <translation>Browser können abstimmen, aber die Übungen brauchen ein installiertes HA Lab oder die Web-App. %1</translation>
     </message>
 </context>
 <context>

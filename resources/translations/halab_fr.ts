@@ -958,6 +958,10 @@
         <source>no</source>
         <translation>non</translation>
     </message>
+    <message>
+        <source>Votes</source>
+        <translation>Votes</translation>
+    </message>
 </context>
 <context>
     <name>ClusterStart</name>
@@ -12705,10 +12709,6 @@ en haute disponibilité</translation>
         <translation>La paire complète</translation>
     </message>
     <message>
-        <source>%1 for exercises and %2 for demos</source>
-        <translation>%1 d’exercices et %2 de démos</translation>
-    </message>
-    <message>
         <source>Your turn</source>
         <translation>À vous</translation>
     </message>
@@ -12805,10 +12805,6 @@ en haute disponibilité</translation>
         <translation>position 1 attend</translation>
     </message>
     <message>
-        <source>Each has a position. Position 0 sends at once, and position 1 waits 15 s.</source>
-        <translation>Chacun a une position. La position 0 envoie aussitôt, et la position 1 attend 15 s.</translation>
-    </message>
-    <message>
         <source>The members are sorted by name. The wait is the flag `--cluster.peer-timeout`.</source>
         <translation>Les membres sont triés par nom. L’attente est l’option `--cluster.peer-timeout`.</translation>
     </message>
@@ -12827,10 +12823,6 @@ en haute disponibilité</translation>
     <message>
         <source>Point at each server and each link, and ask what happens if it fails.</source>
         <translation>Montrez chaque serveur et chaque liaison, et demandez ce qui arrive en cas de panne.</translation>
-    </message>
-    <message>
-        <source>A checklist for production</source>
-        <translation>Une liste de contrôle pour la production</translation>
     </message>
     <message>
         <source>Two machines, each with a Prometheus and an Alertmanager</source>
@@ -14006,11 +13998,11 @@ en haute disponibilité</translation>
     </message>
     <message>
         <source>You see a simulated copy of your cluster, in the trial “%1”.</source>
-        <translation>Vous voyez une copie simulée de votre cluster, dans l’essai « %1 ».</translation>
+        <translation>Vous voyez une copie simulée de votre cluster, dans l’essai «&#xa0;%1&#xa0;».</translation>
     </message>
     <message>
         <source>%1 has notified %2 of several alerts: %3 firing and %4 resolved.</source>
-        <translation>%1 a notifié plusieurs alertes à %2. Actives : %3, résolues : %4.</translation>
+        <translation>%1 a notifié plusieurs alertes à %2. Actives&#xa0;: %3, résolues&#xa0;: %4.</translation>
     </message>
     <message>
         <source>%1 has notified %2 that %3 is firing and %4 is resolved.</source>
@@ -14018,16 +14010,16 @@ en haute disponibilité</translation>
     </message>
     <message>
         <source>You see the deciding moment, at %1: %2</source>
-        <translation>Vous voyez le moment décisif, à %1 : %2</translation>
+        <translation>Vous voyez le moment décisif, à %1&#xa0;: %2</translation>
     </message>
     <message>
         <source>You see the deciding moment, at %1, %2 after this: %3</source>
-        <translation>Vous voyez le moment décisif, à %1, %2 après ceci : %3</translation>
+        <translation>Vous voyez le moment décisif, à %1, %2 après ceci&#xa0;: %3</translation>
     </message>
     <message>
         <source>firing: %1; resolved: %2</source>
         <comment>the alerts of a notification</comment>
-        <translation>actives : %1 ; résolues : %2</translation>
+        <translation>actives&#xa0;: %1&#xa0;; résolues&#xa0;: %2</translation>
     </message>
     <message>
         <source>New offset of the clock</source>
@@ -14049,6 +14041,123 @@ en haute disponibilité</translation>
     <message>
         <source>%1 received no heartbeat for %2</source>
         <translation>%1 n&apos;a reçu aucun signal de vie pendant %2</translation>
+    </message>
+    <message>
+        <source>How to get HA Lab, and take part</source>
+        <translation>Obtenir HA Lab et participer</translation>
+    </message>
+    <message>
+        <source>To vote, open the address of the class on your phone.</source>
+        <translation>Pour voter, ouvrez l’adresse de la classe sur votre téléphone.</translation>
+    </message>
+    <message>
+        <source>Then choose Class, Join a class… and enter the address.</source>
+        <translation>Choisissez ensuite Classe, Rejoindre une classe… et saisissez l’adresse.</translation>
+    </message>
+    <message>
+        <source>If the class has the web app, a browser is enough for both.</source>
+        <translation>Si la classe a l’application web, un navigateur suffit pour les deux.</translation>
+    </message>
+    <message>
+        <source>Press A to let the audience in. A first build takes several minutes, so ask for it before the day. Two people can share a laptop.</source>
+        <translation>Appuyez sur A pour faire entrer le public. La première compilation prend plusieurs minutes, demandez-la donc à l’avance. Deux personnes peuvent partager un ordinateur.</translation>
+    </message>
+    <message>
+        <source>%1 for exercises and %2 for the talk and its demos</source>
+        <translation>%1 d’exercices et %2 pour l’exposé et ses démos</translation>
+    </message>
+    <message>
+        <source>watches the pair</source>
+        <translation>surveille la paire</translation>
+    </message>
+    <message>
+        <source>Each has a position. Position 0 sends at once, and position 1 waits 15 s. Our exercises shorten such waits.</source>
+        <translation>Chacun a une position. La position 0 envoie aussitôt, et la position 1 attend 15 s. Nos exercices abrègent ces attentes.</translation>
+    </message>
+    <message>
+        <source>sends to 9093</source>
+        <translation>envoie à 9093</translation>
+    </message>
+    <message>
+        <source>gossips on 9094</source>
+        <translation>gossip sur 9094</translation>
+    </message>
+    <message>
+        <source>A checklist for building the pair</source>
+        <translation>Une liste de contrôle pour construire la paire</translation>
+    </message>
+    <message>
+        <source>A checklist for running the pair</source>
+        <translation>Une liste de contrôle pour exploiter la paire</translation>
+    </message>
+    <message>
+        <source>Each server keeps its data on a volume that survives a restart</source>
+        <translation>Chaque serveur garde ses données sur un volume qui survit à un redémarrage</translation>
+    </message>
+    <message>
+        <source>Each Alertmanager has a start delay: `--dispatch.start-delay`</source>
+        <translation>Chaque Alertmanager a un délai de démarrage&#xa0;: `--dispatch.start-delay`</translation>
+    </message>
+    <message>
+        <source>Each Prometheus scrapes all four servers, and alerts on them</source>
+        <translation>Chaque Prometheus collecte les quatre serveurs et alerte sur leur état</translation>
+    </message>
+    <message>
+        <source>The start delay must last until Prometheus has sent its alerts again. Older releases of Alertmanager lack the flag. `halab drill` tries these failures on your own files.</source>
+        <translation>Le délai de démarrage doit durer jusqu’à ce que Prometheus ait renvoyé ses alertes. Les anciennes versions d’Alertmanager n’ont pas cette option. `halab drill` essaie ces pannes sur vos fichiers.</translation>
+    </message>
+    <message>
+        <source>%1 is damaged, or is not the archive halab-VERSION-web.tar.gz of a release.</source>
+        <translation>%1 est endommagé, ou n’est pas l’archive halab-VERSION-web.tar.gz d’une version.</translation>
+    </message>
+    <message>
+        <source>You are in. The questions will appear here.</source>
+        <translation>Vous êtes connecté. Les questions apparaîtront ici.</translation>
+    </message>
+    <message>
+        <source>Sending your vote…</source>
+        <translation>Envoi de votre vote…</translation>
+    </message>
+    <message>
+        <source>Your vote is in. Look at the screen.</source>
+        <translation>Votre vote est compté. Regardez l’écran.</translation>
+    </message>
+    <message>
+        <source>The vote is closed. Look at the screen.</source>
+        <translation>Le vote est clos. Regardez l’écran.</translation>
+    </message>
+    <message>
+        <source>No connection. This page keeps trying.</source>
+        <translation>Pas de connexion. Cette page réessaie.</translation>
+    </message>
+    <message>
+        <source>The audience is full. This page keeps trying.</source>
+        <translation>Toutes les places sont prises. Cette page réessaie.</translation>
+    </message>
+    <message>
+        <source>Open the address exactly as the screen shows it.</source>
+        <translation>Ouvrez l’adresse telle que l’écran l’affiche.</translation>
+    </message>
+    <message>
+        <source>Vote</source>
+        <comment>a button</comment>
+        <translation>Voter</translation>
+    </message>
+    <message>
+        <source>Voting needs JavaScript.</source>
+        <translation>Le vote nécessite JavaScript.</translation>
+    </message>
+    <message>
+        <source>To do the exercises with an installed HA Lab, run:</source>
+        <translation>Pour faire les exercices avec un HA Lab installé, lancez&#xa0;:</translation>
+    </message>
+    <message>
+        <source>For the exercises, install a release of HA Lab on Linux.</source>
+        <translation>Pour les exercices, installez une version de HA Lab sous Linux.</translation>
+    </message>
+    <message>
+        <source>In a clone of its sources, run `./run.sh` instead.</source>
+        <translation>Dans un clone de ses sources, lancez plutôt `./run.sh`.</translation>
     </message>
 </context>
 <context>
@@ -14924,8 +15033,12 @@ en haute disponibilité</translation>
         <translation>L’application web dans %1 est incomplète&#xa0;: %2 manque ou est endommagé.</translation>
     </message>
     <message>
-        <source>This installation has no web app. In the source folder, the command web/build.sh builds it. Or unpack halab-VERSION-web.tar.gz, from Releases on the site where you got HA Lab.</source>
-        <translation>Cette installation n’a pas d’application web. Dans le dossier des sources, la commande web/build.sh la construit. Ou décompressez halab-VERSION-web.tar.gz, sous Releases sur le site où vous avez obtenu HA Lab.</translation>
+        <source>This installation has no web app.</source>
+        <translation>Cette installation n’a pas d’application web.</translation>
+    </message>
+    <message>
+        <source>The quickest way to get it is halab-VERSION-web.tar.gz, from Releases on the site where you got HA Lab. In the source folder, the command web/build.sh builds it. That takes about an hour on two cores, and needs root except on Debian 13.</source>
+        <translation>Le plus rapide est halab-VERSION-web.tar.gz, sous Releases sur le site où vous avez obtenu HA Lab. Dans le dossier des sources, la commande web/build.sh la construit. Cela prend environ une heure sur deux cœurs, et demande root sauf sous Debian 13.</translation>
     </message>
 </context>
 <context>
@@ -16345,11 +16458,11 @@ HA Lab n&apos;a pas de police capable de les imprimer. Un rapport sous forme de 
     </message>
     <message>
         <source>Last 2 keys · bold: used here</source>
-        <translation>2 dernières clés · gras : active ici</translation>
+        <translation>2 dernières clés · gras&#xa0;: active ici</translation>
     </message>
     <message>
         <source>Group keys · bold: used here</source>
-        <translation>Clés de groupe · gras : active ici</translation>
+        <translation>Clés de groupe · gras&#xa0;: active ici</translation>
     </message>
 </context>
 <context>
@@ -16813,6 +16926,41 @@ HA Lab n&apos;a pas de police capable de les imprimer. Un rapport sous forme de 
     <message>
         <source>This page of %1 was not recorded at that time.</source>
         <translation>Cette page de %1 n&apos;a pas été enregistrée à ce moment-là.</translation>
+    </message>
+</context>
+<context>
+    <name>halab::app::BallotCard</name>
+    <message>
+        <source>Your vote</source>
+        <translation>Votre vote</translation>
+    </message>
+    <message>
+        <source>Vote</source>
+        <translation>Voter</translation>
+    </message>
+    <message>
+        <source>Enter a number.</source>
+        <translation>Saisissez un nombre.</translation>
+    </message>
+    <message>
+        <source>Your vote is in. Look at the screen.</source>
+        <translation>Votre vote est compté. Regardez l’écran.</translation>
+    </message>
+    <message>
+        <source>Sending your vote…</source>
+        <translation>Envoi de votre vote…</translation>
+    </message>
+    <message>
+        <source>Your teacher asks: %1</source>
+        <translation>Votre enseignant demande&#xa0;: %1</translation>
+    </message>
+    <message>
+        <source>The vote is closed. Look at the screen.</source>
+        <translation>Le vote est clos. Regardez l’écran.</translation>
+    </message>
+    <message>
+        <source>You can change your vote until your teacher goes on.</source>
+        <translation>Vous pouvez changer votre vote jusqu’à ce que votre enseignant continue.</translation>
     </message>
 </context>
 <context>
@@ -22307,6 +22455,14 @@ Firing : alertes actuellement firing dans Prometheus.</translation>
         <source>%1 A moment ago:</source>
         <translation>%1 Il y a un instant&#xa0;:</translation>
     </message>
+    <message>
+        <source>Let the audience in</source>
+        <translation>Faire entrer le public</translation>
+    </message>
+    <message>
+        <source>Show the address at which phones can vote (A)</source>
+        <translation>Afficher l’adresse à laquelle les téléphones peuvent voter (A)</translation>
+    </message>
 </context>
 <context>
     <name>halab::app::ProgressFile</name>
@@ -23004,6 +23160,13 @@ Firing : alertes actuellement firing dans Prometheus.</translation>
     <message>
         <source>This lab uses real sockets and real time, so you cannot change its past. In the simulated runtime you can, and then compare both runs here.</source>
         <translation>Ce lab utilise de vraies sockets et le temps réel&#xa0;: son passé ne peut pas être changé. Dans l&apos;environnement simulé, c&apos;est possible, et vous pouvez comparer les deux exécutions ici.</translation>
+    </message>
+</context>
+<context>
+    <name>halab::app::SceneView</name>
+    <message>
+        <source>times are shortened</source>
+        <translation>durées raccourcies</translation>
     </message>
 </context>
 <context>
@@ -24113,6 +24276,29 @@ Cliquez pour revoir</translation>
     </message>
 </context>
 <context>
+    <name>halab::app::TalkRoom</name>
+    <message>
+        <source>It is %1. We go on at %2.</source>
+        <translation>Il est %1. Nous reprenons à %2.</translation>
+    </message>
+    <message>
+        <source>Done: %1 of %2</source>
+        <translation>Terminé&#xa0;: %1 sur %2</translation>
+    </message>
+    <message>
+        <source>%1 of %2 have voted.</source>
+        <translation>Votes&#xa0;: %1 sur %2.</translation>
+    </message>
+    <message>
+        <source>Joined: %1</source>
+        <translation>Présents&#xa0;: %1</translation>
+    </message>
+    <message>
+        <source>Only this machine can join.</source>
+        <translation>Seule cette machine peut participer.</translation>
+    </message>
+</context>
+<context>
     <name>halab::app::TeacherStrip</name>
     <message>
         <source>Discard…</source>
@@ -24683,16 +24869,16 @@ Cliquez pour couper, rétablir ou ralentir le lien</translation>
         <translation>Exercice</translation>
     </message>
     <message>
-        <source>In HA Lab, choose Class, Join a class…</source>
-        <translation>Dans HA Lab, choisissez Classe, Rejoindre une classe…</translation>
-    </message>
-    <message>
         <source>Open this address in a browser, or enter the code in HA Lab.</source>
         <translation>Ouvrez cette adresse dans un navigateur, ou saisissez le code dans HA Lab.</translation>
     </message>
     <message>
         <source>Joined: %1</source>
         <translation>Présents : %1</translation>
+    </message>
+    <message>
+        <source>To vote, open this address on your phone. In HA Lab, choose Class, Join a class…</source>
+        <translation>Pour voter, ouvrez cette adresse sur votre téléphone. Dans HA Lab, choisissez Classe, Rejoindre une classe…</translation>
     </message>
 </context>
 <context>
@@ -24808,16 +24994,28 @@ Cliquez pour couper, rétablir ou ralentir le lien</translation>
 <context>
     <name>halab::app::WebBuildNotice</name>
     <message>
-        <source>Students cannot join with a browser, only with an installed HA Lab. %1</source>
-        <translation>Les étudiants ne peuvent pas rejoindre la classe avec un navigateur, seulement avec un HA Lab installé. %1</translation>
-    </message>
-    <message>
         <source>Choose the folder of the web app…</source>
         <translation>Choisir le dossier de l&apos;application web…</translation>
     </message>
     <message>
         <source>Choose the folder of the web app</source>
         <translation>Choisir le dossier de l&apos;application web</translation>
+    </message>
+    <message>
+        <source>Choose its archive…</source>
+        <translation>Choisir son archive…</translation>
+    </message>
+    <message>
+        <source>Choose the archive of the web app</source>
+        <translation>Choisir l’archive de l’application web</translation>
+    </message>
+    <message>
+        <source>Archives (*.tar.gz)</source>
+        <translation>Archives (*.tar.gz)</translation>
+    </message>
+    <message>
+        <source>Browsers can vote, but the exercises need an installed HA Lab or the web app. %1</source>
+        <translation>Les navigateurs peuvent voter, mais les exercices demandent un HA Lab installé ou l’application web. %1</translation>
     </message>
 </context>
 <context>

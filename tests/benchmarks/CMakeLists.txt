@@ -11,6 +11,7 @@ function(halab_benchmark name source)
 endfunction()
 
 halab_benchmark(host host_benchmark.cpp halab::host)
+halab_benchmark(votes votes_benchmark.cpp halab::classroom)
 halab_benchmark(lab lab_benchmark.cpp halab::lab)
 halab_benchmark(slider slider_benchmark.cpp halab::engine)
 halab_benchmark(past past_benchmark.cpp halab_app)

@@ -81,6 +81,9 @@ save_image recording recording-light
 run_test present stepsThroughLessonByKeyboard
 save_image projector present-takeaway
 save_image ha-replicas present-light 1440x710+0+0
+run_test vote_page phoneVotesReloadsAndSeesNextQuestion
+convert vote-spread.png -resize x600 \( vote-phone.png -resize x600 \) -bordercolor gray70 -border 1 +append vote.png
+save_image vote vote
 run_test class displaysAndExportsSampleClass
 save_image class class-light 1090x580+0+275
 run_test course trackPrefillsDayPlan

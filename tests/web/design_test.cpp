@@ -51,6 +51,7 @@ private Q_SLOTS:
         clickMenuItem(page, "Talk: One hour");
         QVERIFY(page.waitForWidget("HA Lab: projector"));
         page.press(" ", ' ');
+        page.press(" ", ' ');
         page.saveScreenshot("web_talk");
         page.press("n", 'N');
         QVERIFY(page.waitForWidget("Why two of each?"));

@@ -5,6 +5,7 @@
 #include "common/command_line.h"
 #include "common/page_folder.h"
 #include "common/terminal.h"
+#include "common/web_archive.h"
 #include "host/http/listen_address.h"
 #include "host/http/server.h"
 #include "host/web/static_files.h"
@@ -49,14 +50,16 @@ Result<SocketAddress> parseServeAddress(Host& host, const std::string& text)
 }
 
 /// Returns the folder to serve. This is `folderFlag` if it is set, and otherwise the folder of HA Lab's web build. The
-/// folder in `folderFlag` may hold any web page.
+/// folder in `folderFlag` may hold any web page, and may be packed like a release's web archive.
 Result<std::string> resolvePageFolder(const std::string& folderFlag)
 {
     if (folderFlag.empty())
         return findWebBuild();
-    if (const auto checked = validateWebBuild(folderFlag); !checked && checked.error().kind != ErrorKind::Unsupported)
+    auto folder = unpackWebArchive(folderFlag);
+    HALAB_TRY(folder);
+    if (const auto checked = validateWebBuild(*folder); !checked && checked.error().kind != ErrorKind::Unsupported)
         return tl::unexpected(checked.error());
-    return folderFlag;
+    return folder;
 }
 
 /// Prints one line for each URL that a browser can open.
@@ -83,7 +86,8 @@ int servePage(const Arguments& arguments)
     std::string folderFlag;
     Flags flags("halab serve", serveDescription);
     flags.string("folder", folderFlag,
-        "Folder with the web app. Default: the one that came with HA Lab, or the one chosen for a class.");
+        "Folder with the web app, or a release's halab-VERSION-web.tar.gz. Default: the one that came with HA Lab, or "
+        "the one chosen for a class.");
     flags.arguments("ADDRESS", addresses, "Where to listen. Default: 127.0.0.1:7411.");
     if (const auto parsed = parseCommandLine(flags, arguments); !parsed)
         return reportServeError(parsed.error().toString() + ", try --help", 2);
@@ -98,7 +102,8 @@ int servePage(const Arguments& arguments)
     auto& host = machine->host();
     const auto folder = resolvePageFolder(folderFlag);
     if (!folder)
-        return reportServeError(folder.error().message + " Name the folder of the web app with --folder", 1);
+        return reportServeError(
+            folder.error().message + " Name the folder or the archive of the web app with --folder", 1);
     const auto address = parseServeAddress(host, addresses.empty() ? std::string() : addresses.front());
     if (!address)
         return reportServeError(address.error().message, 2);

@@ -18,7 +18,7 @@ namespace {
 using TalkDays = std::vector<std::vector<TalkItem>>;
 
 /// Returns the course's lab that `item` names, or a break if there is none.
-TalkItem toTalkItem(const lab::Course& course, const lab::CourseTrack::Item& item)
+TalkItem toTalkItem(const lab::Course& course, const lab::CourseTrack& track, const lab::CourseTrack::Item& item)
 {
     for (const auto& chapter : course.chapters) {
         for (const auto& exercise : chapter.exercises) {
@@ -28,6 +28,7 @@ TalkItem toTalkItem(const lab::Course& course, const lab::CourseTrack::Item& ite
             return {.lab = exercise,
                 .number = entry.label(),
                 .minutes = item.minutes,
+                .demoMinutes = track.discussionMinutes,
                 .isAnnouncedOnly = entry.isChallenge,
                 .hasHandOver = !entry.isChallenge};
         }
@@ -39,15 +40,15 @@ TalkPart planItem(const TalkItem& item, const TalkItem* next, const std::string&
 {
     if (item.isBreak())
         return {.title = I18n::tr("Break"), .cards = {makeBreakCard(item, next)}};
+    const TalkAssignment assignment{.labFolder = item.lab.folder, .minutes = item.lab.minutes};
     if (item.isAnnouncedOnly)
-        return {.title = item.numberedTitle(), .cards = {makeChallengeCard(item)}};
-    std::vector cards{makeExerciseCard(item)};
-    if (item.hasHandOver)
-        cards.push_back(makeHandOverCard(item));
+        return {.title = item.numberedTitle(), .cards = {makeChallengeCard(item)}, .assignment = assignment};
     return {.title = item.numberedTitle(),
-        .cards = std::move(cards),
+        .cards = {item.hasHandOver ? makeHandOverCard(item) : makeExerciseCard(item)},
         .labFolder = item.lab.folder,
-        .timing = std::ranges::count(item.lab.timings, timing) > 0 ? timing : std::string()};
+        .timing = std::ranges::count(item.lab.timings, timing) > 0 ? timing : std::string(),
+        .demoMinutes = item.demoMinutes,
+        .assignment = item.hasHandOver ? assignment : TalkAssignment()};
 }
 
 Talk arrangeTalk(const lab::CourseTrack& track, const TalkDays& days, const std::string& timing)
@@ -55,10 +56,13 @@ Talk arrangeTalk(const lab::CourseTrack& track, const TalkDays& days, const std:
     const auto titleCard = makeTitleCard(track.title, track.description);
     Talk talk{.title = track.title.empty() ? titleCard.headline : track.title};
     std::ranges::replace(talk.title, '\n', ' ');
-    talk.parts.push_back({.title = talk.title, .cards = {titleCard}});
+    talk.parts.push_back({.title = talk.title, .cards = {titleCard}, .invitesAudience = true});
     const bool isFramed = !track.id.empty(); // a list of labs is a part of somebody else's talk
-    if (isFramed)
+    if (isFramed) {
+        const auto setupCard = makeSetupCard();
+        talk.parts.push_back({.title = setupCard.caption, .cards = {setupCard}, .invitesAudience = true});
         talk.parts.push_back({.title = I18n::tr("Why two of each?"), .cards = makeIntroductionCards()});
+    }
     for (std::size_t day = 0; day < days.size(); ++day) {
         const auto& items = days[day];
         const std::string agenda =
@@ -117,7 +121,7 @@ std::optional<Talk> planTrackTalk(const std::string& courseFolder, const std::st
     for (const auto& day : track->days) {
         auto& items = days.emplace_back();
         for (const auto& item : day)
-            items.push_back(toTalkItem(course, item));
+            items.push_back(toTalkItem(course, *track, item));
     }
     return arrangeTalk(*track, days, timing);
 }

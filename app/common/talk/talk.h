@@ -12,12 +12,21 @@
 
 namespace halab::app {
 
+/// A lab that the audience does on its own.
+struct TalkAssignment {
+    std::string labFolder = {}; ///< Empty if there is no such lab.
+    int minutes = 0;
+};
+
 /// A title, an agenda, an exercise, a challenge, a break or the ending.
 struct TalkPart {
     std::string title; ///< For bookmarks and progress.
     std::vector<lab::Scene> cards = {}; ///< Scenes that need no lab. They come before the demo.
     std::string labFolder = {}; ///< The lab whose demo follows the cards. May be empty.
     std::string timing = {}; ///< The timing with which that lab runs.
+    int demoMinutes = 0; ///< What the track's timetable gives the demo. 0 outside a track.
+    TalkAssignment assignment = {}; ///< What the last card asks the audience to do.
+    bool invitesAudience = false; ///< The cards show how to join, if a class is open.
 };
 
 struct Talk {

@@ -35,12 +35,24 @@ lab::Scene makeTitleCard(const std::string& title, const std::string& descriptio
         I18n::tr("Ask who has been paged twice for one failure, and who has missed an alert."));
 }
 
+lab::Scene makeSetupCard()
+{
+    return {.caption = I18n::tr("How to get HA Lab, and take part"),
+        .subject = lab::SceneSubject::Lessons,
+        .lessons = {I18n::tr("To vote, open the address of the class on your phone."),
+            I18n::tr("For the exercises, install a release of HA Lab on Linux."),
+            I18n::tr("In a clone of its sources, run `./run.sh` instead."),
+            I18n::tr("Then choose Class, Join a class… and enter the address."),
+            I18n::tr("If the class has the web app, a browser is enough for both.")},
+        .notes = I18n::tr("Press A to let the audience in. A first build takes several minutes, so ask for it before "
+                          "the day. Two people can share a laptop.")};
+}
+
 std::vector<lab::Scene> makeAgendaCards(const std::string& heading, const std::vector<TalkItem>& items)
 {
     constexpr std::size_t linesMax = 8;
     std::vector<lab::Scene> cards;
-    constexpr int minutesPerDemo = 5;
-    int minutes = 0, demoMinutes = 0;
+    int minutes = 0, exerciseMinutes = 0;
     bool startsCard = true;
     for (const auto& item : items) {
         if (item.isBreak()) {
@@ -52,16 +64,16 @@ std::vector<lab::Scene> makeAgendaCards(const std::string& heading, const std::v
         }
         if (startsCard || cards.back().lessons.size() == linesMax) {
             cards.emplace_back().subject = lab::SceneSubject::Lessons;
-            minutes = demoMinutes = 0;
+            minutes = exerciseMinutes = 0;
             startsCard = false;
         }
         minutes += item.minutes;
         cards.back().lessons.push_back(item.numberedTitle());
         cards.back().details = minutes > 0 ? formatTalkMinutes(minutes) : std::string();
-        demoMinutes += item.hasHandOver ? minutesPerDemo : 0;
-        if (demoMinutes > 0)
-            cards.back().details = formatText(I18n::tr("%1 for exercises and %2 for demos"),
-                {formatTalkMinutes(minutes), formatTalkMinutes(demoMinutes)});
+        exerciseMinutes += item.lab.minutes;
+        if (minutes > exerciseMinutes)
+            cards.back().details = formatText(I18n::tr("%1 for exercises and %2 for the talk and its demos"),
+                {formatTalkMinutes(exerciseMinutes), formatTalkMinutes(minutes - exerciseMinutes)});
     }
     for (std::size_t i = 0; i < cards.size(); ++i) {
         cards[i].caption = cards.size() == 1
@@ -81,10 +93,11 @@ lab::Scene makeExerciseCard(const TalkItem& item)
 
 lab::Scene makeHandOverCard(const TalkItem& item)
 {
-    return makeHeadlineCard(I18n::tr("Your turn"), item.numberedTitle(),
+    return makeHeadlineCard(I18n::tr("Your turn") + '\n' + item.numberedTitle(), firstObjectiveOf(item),
         formatText(I18n::tr("Open exercise %1 in HA Lab. In %2, we go through it together."),
             {item.number, formatTalkMinutes(item.lab.minutes)}),
-        I18n::tr("The exercise comes first, because the demo gives its answers away. Without laptops, go on at once."));
+        I18n::tr("The exercise comes first, because the demo gives its answers away. Without laptops, go on at once.") +
+            "\n\n" + joined(item.lab.objectives, "\n\n"));
 }
 
 lab::Scene makeChallengeCard(const TalkItem& item)

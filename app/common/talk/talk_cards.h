@@ -14,7 +14,8 @@ namespace halab::app {
 struct TalkItem {
     lab::ExerciseSummary lab = {}; ///< Its folder is empty for a break.
     std::string number = {}; ///< "7" or "C2". Empty outside the course.
-    int minutes = 0; ///< Includes the discussion.
+    int minutes = 0; ///< As in lab::CourseTrack::Item.
+    int demoMinutes = 0; ///< The part of `minutes` for the demo. 0 outside a track.
     bool isAnnouncedOnly = false;
     bool hasHandOver = false; ///< True if the audience does the exercise before its demo.
 
@@ -24,6 +25,8 @@ struct TalkItem {
 
 /// Both texts are a track's, and may be empty.
 lab::Scene makeTitleCard(const std::string& title, const std::string& description);
+/// Returns the card that says how to get HA Lab, and how to join.
+lab::Scene makeSetupCard();
 /// Returns one card for the labs between two breaks, or more if they would not fit.
 std::vector<lab::Scene> makeAgendaCards(const std::string& heading, const std::vector<TalkItem>& items);
 lab::Scene makeExerciseCard(const TalkItem& item);

@@ -16,11 +16,14 @@ struct PairSketch {
     std::vector<std::string> prometheusTexts, alertmanagerTexts;
     std::size_t notifierCount = 0; ///< How many of the Alertmanagers have notified.
     bool hasGossip = false;
+    bool isForProduction = false; ///< Adds the two machines, and the service that gets the heartbeat.
 };
 
 lab::Snapshot drawPairSketch(const PairSketch& sketch)
 {
     lab::Snapshot out;
+    if (sketch.isForProduction)
+        out.site.machines = {{.name = "a"}, {.name = "b"}};
     const auto addNodes = [&](const std::string& name, lab::NodeKind kind, const std::vector<std::string>& texts) {
         std::vector<std::string> names;
         for (const auto& text : texts) {
@@ -30,6 +33,8 @@ lab::Snapshot drawPairSketch(const PairSketch& sketch)
             node.state = text.empty() ? lab::NodeState::Killed : lab::NodeState::Running;
             node.badge = text;
             node.isPlanOnly = true;
+            if (sketch.isForProduction && texts.size() > 1)
+                node.machine = out.site.machines.at(names.size() - 1).name;
         }
         return names;
     };
@@ -50,6 +55,9 @@ lab::Snapshot drawPairSketch(const PairSketch& sketch)
     addLinks(alertmanagers, pager, lab::LinkLayer::Notification);
     for (auto& link : std::span(out.links).last(alertmanagers.size()).first(sketch.notifierCount))
         link.messagesPerSecond = 1;
+    if (sketch.isForProduction)
+        addLinks(alertmanagers, addNodes("heartbeat", lab::NodeKind::Receiver, {I18n::tr("watches the pair")}),
+            lab::LinkLayer::Notification);
     if (sketch.hasGossip)
         addLinks(alertmanagers, alertmanagers, lab::LinkLayer::Gossip);
     return out;
@@ -99,7 +107,8 @@ std::vector<lab::Scene> makeIntroductionCards()
             I18n::tr("Each collects alerts for a while, and then prepares a notification. This is a flush."),
             I18n::tr("By default, the first flush of a group comes after 30 s, and then one every 5 minutes.")),
         makeSketchCard({both(sends), {I18n::tr("position 0 sends"), I18n::tr("position 1 waits")}, 1, true}, how,
-            I18n::tr("Each has a position. Position 0 sends at once, and position 1 waits 15 s."),
+            I18n::tr("Each has a position. Position 0 sends at once, and position 1 waits 15 s. Our exercises shorten "
+                     "such waits."),
             I18n::tr("The members are sorted by name. The wait is the flag `--cluster.peer-timeout`.")),
         makeSketchCard(sketchOfWorkingPair(), how,
             I18n::tr("The sender gossips a log entry: “I have sent it.” Without that entry, its peer sends."),
@@ -110,10 +119,12 @@ std::vector<lab::Scene> makeIntroductionCards()
 
 std::vector<lab::Scene> makeConclusionCards()
 {
-    return {makeSketchCard(sketchOfWorkingPair(), I18n::tr("The whole pair"),
+    const auto sends = I18n::tr("sends to 9093"), gossips = I18n::tr("gossips on 9094");
+    const PairSketch production{{sends, sends}, {gossips, gossips}, 1, true, true};
+    return {makeSketchCard(production, I18n::tr("The whole pair"),
                 I18n::tr("Both scrape everything, and send to both Alertmanagers. Gossip removes the duplicate."),
                 I18n::tr("Point at each server and each link, and ask what happens if it fails.")),
-        {.caption = I18n::tr("A checklist for production"),
+        {.caption = I18n::tr("A checklist for building the pair"),
             .subject = lab::SceneSubject::Lessons,
             .lessons =
                 {
@@ -123,11 +134,21 @@ std::vector<lab::Scene> makeConclusionCards()
                     I18n::tr("Port 9094 is open between the peers, for TCP and UDP"),
                     I18n::tr("The peer timeout is 15 s, and your pager answers sooner"),
                     I18n::tr("Both have the same routes: group_wait 30 s, group_interval 5 min"),
-                    I18n::tr("A heartbeat goes to a service outside, every few minutes"),
-                    I18n::tr("Restart one server at a time, 10 minutes apart"),
                 },
             .notes = I18n::tr("The ports, the peer timeout and the group times are the defaults. `halab pair` builds "
-                              "such a pair from one server.")}};
+                              "such a pair from one server.")},
+        {.caption = I18n::tr("A checklist for running the pair"),
+            .subject = lab::SceneSubject::Lessons,
+            .lessons =
+                {
+                    I18n::tr("Each server keeps its data on a volume that survives a restart"),
+                    I18n::tr("Each Alertmanager has a start delay: `--dispatch.start-delay`"),
+                    I18n::tr("Restart one server at a time, 10 minutes apart"),
+                    I18n::tr("Each Prometheus scrapes all four servers, and alerts on them"),
+                    I18n::tr("A heartbeat goes to a service outside, every few minutes"),
+                },
+            .notes = I18n::tr("The start delay must last until Prometheus has sent its alerts again. Older releases of "
+                              "Alertmanager lack the flag. `halab drill` tries these failures on your own files.")}};
 }
 
 } // namespace halab::app

@@ -10,7 +10,7 @@ namespace halab::app {
 
 /// Returns the pages that build a pair from a single server, with one new term each.
 std::vector<lab::Scene> makeIntroductionCards();
-/// Returns the picture of the whole pair, and the checklist for production.
+/// Returns the picture of the whole pair, and the checklists for production.
 std::vector<lab::Scene> makeConclusionCards();
 
 } // namespace halab::app

@@ -105,6 +105,7 @@ void PresentationLauncher::presentTrack(const QString& trackId, const QString& f
 void PresentationLauncher::present(const Talk& talk)
 {
     end();
+    Q_EMIT talkBegun();
     m_talk = std::make_unique<TalkNavigator>(talk);
     connect(m_talk.get(), &TalkNavigator::labRequested, this, &PresentationLauncher::openTalkLab);
     m_talk->continueAfter({});

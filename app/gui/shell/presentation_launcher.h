@@ -39,6 +39,7 @@ public:
     PresentationWindows* stage() const { return m_stage; }
 
 Q_SIGNALS:
+    void talkBegun(); ///< Emitted before the first page of a talk, but not when it is resumed.
     void started();
     void endedByUser();
 

@@ -25,6 +25,7 @@
 #include "gui/teach/classroom/student/join_dialog.h"
 #include "gui/teach/classroom/student/student_session.h"
 #include "gui/teach/classroom/student/task_lab.h"
+#include "gui/teach/classroom/talk_room.h"
 #include "gui/teach/classroom/teacher_strip.h"
 #include "gui/teach/present/notes_view.h"
 #include "gui/teach/present/presentation_windows.h"
@@ -35,7 +36,6 @@
 
 #include <QDateTime>
 #include <QGuiApplication>
-#include <QMap>
 #include <QMenu>
 #include <QSettings>
 
@@ -45,16 +45,6 @@
 namespace halab::app {
 
 namespace {
-
-/// Counts how many students gave each answer to one question of a lab.
-QMap<QString, int> countVotes(const classroom::Roster& roster, const QString& lab, const QString& question)
-{
-    QMap<QString, int> votes;
-    for (const auto& [number, seat] : roster.seats())
-        if (const auto* answer = seat.answerTo(lab.toStdString(), question.toStdString()))
-            ++votes[sanitizeLine(answer->firstValue())];
-    return votes;
-}
 
 // Returns the settings key "teaching/<name>". These settings hold the class's address and the folders of unlisted labs.
 // Both are needed to resume an interrupted class, and ClassBackup does not store them.
@@ -149,13 +139,17 @@ void Teaching::present()
 void Teaching::onPresentationStarted()
 {
     m_returnsToClass = m_page && m_pages.currentWidget() == m_page;
-    stage()->presenter().setVoteProvider([this](const QString& question) {
-        if (!m_classHost || !m_classHost->isOpen())
-            return QMap<QString, int>();
-        const auto lab = labInFolder(m_labs.list(), QString::fromStdString(m_controller.options().labFolder));
-        return countVotes(m_classHost->roster(), lab.id, question);
+    connect(&stage()->presenter(), &Presenter::audienceRequested, this, [this] {
+        if (m_classHost && m_classHost->isOpen())
+            m_room->toggleAddress();
+        else if (hasCapability(Capability::Sockets))
+            openClass();
     });
+    if (m_room)
+        m_room->follow(stage()->presenter());
 }
+
+QWidget* Teaching::dialogParent() const { return stage() ? stage()->teachersWindow() : m_pages.window(); }
 
 /// Ends the presentation. Its windows are deleted immediately, because they are connected to the lab and would
 /// otherwise stay open.
@@ -175,7 +169,7 @@ void Teaching::openClass()
         return askForAddress({});
     const auto at =
         QDateTime::fromMSecsSinceEpoch(unixMilliseconds(interrupted->savedAt)).toString(QStringLiteral("HH:mm"));
-    askToChoose(m_pages.window(), tr("Continue the class of %1?").arg(at),
+    askToChoose(dialogParent(), tr("Continue the class of %1?").arg(at),
         tr("HA Lab ended while this class was open. Its seats, points and results are still there. Students: %1")
             .arg(interrupted->seats.size()),
         {{QStringLiteral("yes"), tr("Continue the class"), [this, interrupted] { askForAddress(interrupted); }},
@@ -231,7 +225,7 @@ void Teaching::prepareTask(const LabInfo& lab, const QString& timing, const Task
     if (!bundle.bytes.empty())
         choices.append(
             {QStringLiteral("sendAnyway"), tr("Send it anyway"), [proceed, bundle] { proceed(bundle.bytes); }});
-    askToChoose(m_pages.window(),
+    askToChoose(dialogParent(),
         (bundle.bytes.empty() ? tr("“%1” cannot be sent to the students") : tr("Send “%1” to the students?"))
             .arg(lab.title),
         bundle.problem + QStringLiteral("\n\n") +
@@ -255,7 +249,7 @@ void Teaching::askForAddress(const std::optional<classroom::SavedClass>& interru
         timing = QString::fromStdString(interrupted->task.timing);
     }
     prepareTask(lab, timing, [this, lab, interrupted](const classroom::ClassTask& task, const std::string& bundle) {
-        auto* dialog = new OpenClassDialog(lab.title, externallyReachableAddresses(), m_pages.window());
+        auto* dialog = new OpenClassDialog(lab.title, externallyReachableAddresses(), dialogParent());
         dialog->setAttribute(Qt::WA_DeleteOnClose);
         const auto ip = IpAddress::parse(QSettings().value(classSettingsKey("address")).toString().toStdString());
         if (interrupted && ip)
@@ -273,7 +267,10 @@ void Teaching::askForAddress(const std::optional<classroom::SavedClass>& interru
             if (interrupted)
                 m_classHost->restore(*interrupted);
             dialog->accept();
-            showClass();
+            if (!stage())
+                return showClass();
+            m_room->toggleAddress();
+            stage()->teachersWindow()->activateWindow();
         });
         dialog->open();
     });
@@ -283,6 +280,13 @@ void Teaching::makePage()
 {
     m_classHost = new ClassHost(this);
     m_page = m_pages.addOverlay<ClassPage>(*m_classHost);
+    m_room = new TalkRoom(
+        *m_classHost, [this](const QString& folder) { return labInFolder(m_labs.list(), folder).id; }, m_classHost);
+    connect(m_room, &TalkRoom::exerciseRequested, this,
+        [this](const QString& folder) { beginExercise(labInFolder(m_labs.list(), folder)); });
+    connect(m_presentations, &PresentationLauncher::talkBegun, m_room, &TalkRoom::forgetAssignments);
+    if (stage())
+        m_room->follow(stage()->presenter());
     connect(m_page, &ClassPage::changeExerciseRequested, this, &Teaching::chooseExercise);
     connect(m_page, &ClassPage::presentRequested, this, [this] {
         m_presentations->present(

@@ -20,6 +20,7 @@ class ClassHost;
 class ClassPage;
 class StudentSession;
 class CourseDay;
+class TalkRoom;
 class TeacherStrip;
 class LabController;
 class LabOpener;
@@ -67,6 +68,8 @@ public:
 private:
     void makePage();
     void onPresentationStarted();
+    /// Returns the window that the teacher is looking at, which may be that of a presentation.
+    QWidget* dialogParent() const;
     /// Asks for the address on which to host the class, then opens it. Resumes `interrupted` if given.
     void askForAddress(const std::optional<classroom::SavedClass>& interrupted);
     void showJoinDialog(const QString& address, const QString& name);
@@ -97,6 +100,7 @@ private:
     bool m_returnsToClass = false; ///< The presentation was started on the class page.
     ClassHost* m_classHost = nullptr;
     ClassPage* m_page = nullptr;
+    TalkRoom* m_room = nullptr;
     TeacherStrip* m_teacherStrip = nullptr;
     CourseDay* m_day;
 };

@@ -87,6 +87,8 @@ CourseTrack readTrack(const yaml::Node& node, const std::set<std::string>& inCha
     fields.text("about", track.description);
     fields.text("ending", track.ending);
     fields.integer("discussion", track.discussionMinutes, 0, breakMinutesMax);
+    fields.integer("opening", track.openingMinutes, 0, breakMinutesMax);
+    fields.integer("closing", track.closingMinutes, 0, breakMinutesMax);
     std::set<std::string> seenFolders;
     for (const auto& day : readRequiredList(fields, "days", trackDaysMax, reading)) {
         if (day.items.empty())
@@ -144,7 +146,12 @@ bool resolveTrackLabs(const std::vector<ExerciseSummary>& exercises, CourseTrack
     std::erase_if(track.days, [](const auto& day) {
         return std::ranges::all_of(day, [](const CourseTrack::Item& item) { return item.lab.empty(); });
     });
-    return !track.days.empty();
+    if (track.days.empty())
+        return false;
+    const auto isLab = [](const CourseTrack::Item& item) { return !item.lab.empty(); };
+    std::ranges::find_if(track.days.front(), isLab)->minutes += track.openingMinutes;
+    std::find_if(track.days.back().rbegin(), track.days.back().rend(), isLab)->minutes += track.closingMinutes;
+    return true;
 }
 
 /// Numbers the labs of `chapters`, and gives each its symptoms. `translation` may be nullptr.

@@ -25,14 +25,15 @@ struct CourseTrack {
     /// A lab or a break in the schedule.
     struct Item {
         std::string lab; ///< Folder of the lab; empty for a break.
-        /// Duration of the lab or break in minutes. For a lab, loadCourse() computes it and includes the discussion
-        /// time.
+        /// Duration in minutes, for every view of the timetable. For a lab, loadCourse() adds the discussion. The
+        /// track's first lab also includes the opening, and its last one the closing.
         int minutes = 0;
     };
 
     std::string id, title, description;
     std::string ending; ///< Shown when the student finishes the last open lab of the track.
-    int discussionMinutes = 0; ///< Discussion time after each lab.
+    int discussionMinutes = 0; ///< The time after each lab, in which a talk shows its demo.
+    int openingMinutes = 0, closingMinutes = 0; ///< The time for a talk's first and last pages.
     std::vector<std::vector<Item>> days;
 };
 

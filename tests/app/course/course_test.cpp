@@ -222,8 +222,7 @@ private Q_SLOTS:
     {
         const CourseFolder course;
         course.addRemainingLabs();
-        const auto oneHourTrack =
-            QStringLiteral("silence-sync lose-one-prometheus page-twice tell-every-one split-brain two-histories");
+        const auto oneHourTrack = QStringLiteral("silence-sync lose-one-prometheus tell-every-one split-brain");
         saveFinishedProgress(QStringLiteral("silence-sync"), 100);
         saveFinishedProgress(QStringLiteral("lose-one-prometheus"), 100);
         {
@@ -237,8 +236,8 @@ private Q_SLOTS:
         Student student(lab.window());
         QCOMPARE(listedExerciseIds(lab), oneHourTrack);
         const auto about = student.find<WrapLabel>("description", student.find("track"))->text();
-        QVERIFY2(about.endsWith(u"49 min on your own, 1 h 1 min in a class. You have done 2 of 6."), qPrintable(about));
-        QVERIFY(rowOf(student, "page-twice")->accessibleName().endsWith(u"next"));
+        QVERIFY2(about.endsWith(u"31 min on your own, 1 h in a class. You have done 2 of 4."), qPrintable(about));
+        QVERIFY(rowOf(student, "tell-every-one")->accessibleName().endsWith(u"next"));
         auto* search = student.find<QLineEdit>(QStringLiteral("search"));
         search->setText(QStringLiteral("safe-drain"));
         QCOMPARE(listedExerciseIds(lab), QStringLiteral("safe-drain"));
@@ -274,8 +273,8 @@ private Q_SLOTS:
             return items.join(u' ');
         };
         QTest::keyClick(trackBox, Qt::Key_Down);
-        QVERIFY2(planned().startsWith(u"silence-sync:5 lose-one-prometheus:10 "), qPrintable(planned()));
-        QVERIFY2(planned().endsWith(u" two-histories:10") && !planned().contains(u"ghost"), qPrintable(planned()));
+        QVERIFY2(planned().startsWith(u"silence-sync:5 lose-one-prometheus:13 "), qPrintable(planned()));
+        QVERIFY2(planned().endsWith(u" split-brain:17") && !planned().contains(u"ghost"), qPrintable(planned()));
         QTest::keyClick(trackBox, Qt::Key_End);
         QCOMPARE(trackBox->currentText(), QStringLiteral("Two days, day 2"));
         QVERIFY2(planned().startsWith(u"silence-sync:5 rolling-upgrade:19 "), qPrintable(planned()));

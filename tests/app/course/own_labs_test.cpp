@@ -9,7 +9,7 @@
 #include "gui/learn/course/lab_list.h"
 #include "gui/shell/opening/lab_consent_dialog.h"
 #include "gui/teach/classroom/plan/plan_dialog.h"
-#include "gui/teach/classroom/progress.h"
+#include "lab/live/class_progress.h"
 #include "lab/loading/lab_bundle.h"
 #include "support/registry.h"
 

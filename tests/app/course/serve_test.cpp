@@ -72,6 +72,26 @@ private Q_SLOTS:
         QVERIFY(program.waitForFinished(test::waitTimeoutMs));
     }
 
+    void servesArchiveOfRelease()
+    {
+        const auto archive = m_folder.filePath(QStringLiteral("web.tar.gz"));
+        QCOMPARE(QProcess::execute("tar", {"-czf", archive, "-C", m_folder.path(), "page"}), 0);
+        QProcess program;
+        startServe(program, {"127.0.0.1:0", "--folder", archive});
+        QByteArray out;
+        QVERIFY2(test::waitFor([&] { return (out += program.readAllStandardOutput()).contains("Press Ctrl+C"); }),
+            program.readAllStandardError().constData());
+        test::HttpConnection browser(QUrl(QString::fromUtf8(out).section(u' ', 0, 0)).port());
+        QCOMPARE(browser.get("/").body, std::string("<title>page</title>"));
+        program.terminate();
+        QVERIFY(program.waitForFinished(test::waitTimeoutMs));
+
+        QCOMPARE(
+            QProcess::execute("tar", {"-czPf", archive, "-C", m_folder.path(), "page", "page/../page/index.html"}), 0);
+        startServe(program, {"127.0.0.1:0", "--folder", archive});
+        QVERIFY(program.waitForFinished(test::waitTimeoutMs) && program.readAllStandardError().contains("is damaged"));
+    }
+
     void rejectsInvalidArguments_data()
     {
         QTest::addColumn<QString>("arguments");
@@ -81,6 +101,7 @@ private Q_SLOTS:
             QTest::newRow(arguments) << arguments << code << message;
         };
         addRow("--folder nowhere", 1, "nowhere has no index.html");
+        addRow("--folder page/index.html", 1, "is not the archive");
         addRow("--folder empty", 1, "empty has no index.html");
         addRow("--folder page 127.0.0.1:99999", 2, "99999");
         addRow("--folder page 99999", 2, "99999");

@@ -91,7 +91,7 @@ private Q_SLOTS:
         halab::test::LabWindow lab;
         const auto* home = lab.window().findChild<halab::app::HomePage*>();
         const auto ids = home->trackLabIds();
-        QCOMPARE(ids.last(), "two-histories");
+        QCOMPARE(ids.last(), "split-brain");
         QVERIFY(home->trackEndingAfter(ids.last()).isEmpty());
         for (const auto& id : ids.first(ids.size() - 1))
             halab::app::LabProgress{.score = 100, .finished = true, .step = {}}.save(id);

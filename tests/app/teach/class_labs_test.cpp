@@ -410,7 +410,7 @@ private Q_SLOTS:
         QCOMPARE(checkFolder(), QString());
         QCOMPARE(QSettings().value(QStringLiteral("pageFolder")).toString(), folder);
         ClassHost desk;
-        QVERIFY(desk.open({IpAddress::v4(127, 0, 0, 1), 0}, {}, {}) && !desk.url().isEmpty());
+        QVERIFY(desk.open({IpAddress::v4(127, 0, 0, 1), 0}, {}, {}) && desk.servesWebApp());
     }
 
     void presentedLabSavesNoProgress()

@@ -15,7 +15,6 @@
 #include "gui/teach/classroom/class_page.h"
 #include "gui/teach/classroom/lab_preview.h"
 #include "gui/teach/classroom/open_class_dialog.h"
-#include "gui/teach/classroom/progress.h"
 #include "gui/teach/classroom/reach_check.h"
 #include "gui/teach/classroom/seats/seat_card.h"
 #include "gui/teach/classroom/seats/seat_grid.h"
@@ -25,6 +24,7 @@
 #include "gui/teach/classroom/student/class_strip.h"
 #include "gui/teach/classroom/student/student_session.h"
 #include "gui/views/topology/topology_view.h"
+#include "lab/live/class_progress.h"
 #include "support/real_time.h"
 
 #include <QComboBox>

@@ -254,7 +254,7 @@ private Q_SLOTS:
         QCOMPARE(choices(), "-1, -1, -1");
         QVERIFY2(lecture.advance(), lecture.diagnostics());
         QCOMPARE(choices(), "0, 11, 3");
-        QVERIFY(lecture.projector.topologyView()->isVisible());
+        QVERIFY(lecture.projector.findChild<QWidget*>("voteBoard")->isVisible());
         test::saveScreenshot(lecture.projector, QStringLiteral("present-votes"));
         QVERIFY2(lecture.advance(), lecture.diagnostics());
         QCOMPARE(choices(), "11 correct");

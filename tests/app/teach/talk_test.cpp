@@ -108,7 +108,7 @@ private Q_SLOTS:
             ++demoCount;
             pressSpace(*stage);
         }
-        QCOMPARE(demoCount, 14);
+        QCOMPARE(demoCount, 13);
         QVERIFY(presenter.isOver() && presenter.shown()->scene.caption.starts_with("You can build a pair"));
         problems.removeDuplicates();
         QVERIFY2(problems.isEmpty(), qPrintable(problems.join('\n')));
@@ -157,6 +157,23 @@ private Q_SLOTS:
         pressSpace(*launcher.stage());
         QVERIFY(test::waitFor([&] { return presenter().shownIndex() == 7; }));
         QVERIFY(presenter().shown()->scene.kind != lab::Scene::Kind::Interruption);
+    }
+
+    /// The start page, the course's page and the day plan add up the same items.
+    static void agendaHasTheMinutesOfTheTrack()
+    {
+        for (const auto& track : readCourseInfo(test::LabWindow::labs()).tracks) {
+            int planned = 0, shown = 0;
+            for (const auto& day : track.days)
+                for (const auto& item : day)
+                    planned += item.minutes;
+            for (const auto talk = planTrack(qPrintable(track.id)); const auto& part : talk.parts)
+                for (const auto& card : part.cards)
+                    for (const auto& found :
+                        QRegularExpression("(\\d+) min").globalMatch(QString::fromStdString(card.details)))
+                        shown += found.captured(1).toInt();
+            QCOMPARE(shown, planned);
+        }
     }
 
     void cardsAreLargeAndHaveNotes()

@@ -174,7 +174,8 @@ private Q_SLOTS:
         labs.write("course.yaml",
             "halab: 1\nchapters:\n  - {title: A, exercises: [a, later], challenge: b}\n"
             "  - {title: B, exercises: [c], challenge: never}\nways:\n"
-            "  - {id: one, title: One, discussion: 3, days: [[a, later, {break: 15}, b], [never, {break: 5}]]}\n"
+            "  - {id: one, title: One, opening: 6, discussion: 3, closing: 2,\n"
+            "     days: [[a, later, {break: 15}, b], [never, {break: 5}]]}\n"
             "  - {id: none, title: None, days: [[{break: 5}]]}\n");
         const auto course = labs.course();
         QVERIFY2(!course.error, course.error ? course.error->toString().c_str() : "");
@@ -182,10 +183,10 @@ private Q_SLOTS:
         QVERIFY(course.chapters[0].endsWithChallenge && !course.chapters[1].endsWithChallenge);
         QCOMPARE(course.tracks.size(), std::size_t{1});
         QCOMPARE(course.tracks[0].days.size(), std::size_t{1});
-        const auto minutesPerLab = std::to_string(course.chapters[0].exercises[0].minutes + 3);
+        const auto minutesPerLab = course.chapters[0].exercises[0].minutes + 3;
         QCOMPARE(halab::joined(course.tracks[0].days[0], " ",
                      [](const auto& item) { return item.lab + ":" + std::to_string(item.minutes); }),
-            "a:" + minutesPerLab + " :15 b:" + minutesPerLab);
+            "a:" + std::to_string(6 + minutesPerLab) + " :15 b:" + std::to_string(minutesPerLab + 2));
     }
 
     void courseFileDeterminesOrder()

@@ -4,11 +4,15 @@
 // A case can also require a text in the guide, and checks that must pass. This covers alternative solutions, and
 // correct answers in a cluster that the student has changed.
 //
+// Each near miss must also show on the student's seat in a class.
+//
 // Also tests that a check for the absence of notifications does not pass while none could be delivered.
 //
 //     test_lab near_misses nearMissesDoNotPass:silence-sync
 
 #include "base/yaml.h"
+#include "classroom/roster.h"
+#include "lab/live/class_progress.h"
 #include "lab/runner/solver.h"
 #include "lab/student.h"
 #include "support/forked.h"
@@ -116,6 +120,32 @@ QString guideText(const Session& session)
     return QString::fromStdString(out);
 }
 
+/// A seat in a class, to which a lab reports.
+class ReportingSeat {
+public:
+    ReportingSeat() { (void)m_roster.join({.name = "Anna"}, {}); }
+
+    void report(const Session& run)
+    {
+        (void)m_roster.report({.ticket = "t", .progress = halab::lab::progressOf(run.runner().view())}, {});
+    }
+    /// Returns true if the teacher sees a failed check or a wrong answer.
+    bool showsMistake() const
+    {
+        const auto& progress = m_roster.seats().at(1).progress;
+        return !progress.failedCheck.empty() ||
+            std::ranges::any_of(progress.answers, [](const auto& entry) { return entry.second.wrongAttempts > 0; });
+    }
+    /// Returns true if the seat turns to "stuck" unless the student does something else.
+    bool getsStuck() const
+    {
+        return m_roster.seats().at(1).stuckFor(halab::Time() + halab::classroom::Roster::stuckAfter) > 0s;
+    }
+
+private:
+    halab::classroom::Roster m_roster{{}, [] { return std::string("t"); }};
+};
+
 /// Returns whether the check passes when nothing happens during its time window.
 bool expectsAbsence(const halab::lab::Check& check)
 {
@@ -197,6 +227,27 @@ class NearMissesTest : public QObject {
             (step + ", " + command + ": “" + check + "” has ticked").c_str());
     }
 
+    /// Verifies that the seat shows what the guide marks as a mistake. If the guide marks none, the seat must get
+    /// stuck.
+    static void verifyTeacherSees(Session& run, const NearMiss& miss)
+    {
+        ReportingSeat seat;
+        seat.report(run);
+        const auto guide = run.runner().view();
+        const auto isMarked = [](const halab::lab::CheckView& check) {
+            return check.verdict == ExerciseVerdict::Fail || check.reportsMistake;
+        };
+        const bool hasMistake = !guide.warnings.empty() ||
+            std::ranges::any_of(guide.steps.at(std::size_t(guide.currentStep)).checks, isMarked);
+        QVERIFY2(!hasMistake || seat.showsMistake(), ("the seat hides: " + miss.name).c_str());
+        const auto drawsAttention = [&] {
+            seat.report(run);
+            return seat.showsMistake() || seat.getsStuck();
+        };
+        QVERIFY2(drawsAttention() || run.world().runUntil(drawsAttention, 10min),
+            ("the seat looks fine: " + miss.name).c_str());
+    }
+
     /// Performs the commands of `miss`, an almost correct solution, and verifies that no check wrongly passes. `run`
     /// must already be at the exercise step that `miss` is for.
     static void playNearMiss(Session& run, const NearMiss& miss)
@@ -223,6 +274,8 @@ class NearMissesTest : public QObject {
         }
         QVERIFY2(guideText(run).contains(QString::fromStdString(miss.expectedGuideText)),
             (guideText(run).toStdString() + details).c_str());
+        if (!miss.mustStayOpen.empty())
+            verifyTeacherSees(run, miss);
     }
 
 private Q_SLOTS:

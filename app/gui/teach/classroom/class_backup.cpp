@@ -51,7 +51,8 @@ std::optional<classroom::SavedClass> ClassBackup::load(Time now)
     constexpr std::chrono::hours ageMax{14};
     const auto text = readUserFile(QString::fromStdString(path()), bytesMax);
     const auto saved = text ? classroom::parseSavedClass(*text) : fail(ErrorKind::NotFound, "no class");
-    if (!saved || saved->seats.empty() || saved->savedAt > now || now - saved->savedAt > ageMax)
+    if (!saved || (saved->seats.empty() && saved->polls.empty()) || saved->savedAt > now ||
+        now - saved->savedAt > ageMax)
         return std::nullopt;
     return *saved;
 }

@@ -2,6 +2,7 @@
 
 #include "base/hash.h"
 #include "classroom/results.h"
+#include "classroom/vote_page.h"
 #include "common/output_file.h"
 #include "common/page_folder.h"
 #include "gui/kit/widgets/text/display_text.h"
@@ -89,7 +90,7 @@ void ClassHost::checkLabChanged()
         m_hasLabChanged = sha256Hex(packLabForClass(m_lesson.folder).bytes) != roster().task().labDigest;
 }
 
-void ClassHost::locateWebBuild() { m_classroom->setWebAppFolder(app::findWebBuild().value_or(std::string())); }
+void ClassHost::locateWebBuild() { setWebAppFolder(app::findWebBuild().value_or(std::string())); }
 
 void ClassHost::setPlan(const DayPlan& plan)
 {
@@ -150,7 +151,8 @@ void ClassHost::poll()
 
 bool ClassHost::hasUnsavedResults() const
 {
-    return isOpen() && !roster().seats().empty() && roster().revision() != m_savedChanges;
+    return isOpen() && (!roster().seats().empty() || roster().audience().hasVotes()) &&
+        roster().revision() != m_savedChanges;
 }
 
 Status ClassHost::save(const QString& path)
@@ -162,10 +164,9 @@ Status ClassHost::save(const QString& path)
     return {};
 }
 
-QString ClassHost::url() const
-{
-    return m_classroom->servesWebApp() ? QStringLiteral("http://") + sanitizeLine(address().toString()) : QString();
-}
+QString ClassHost::url() const { return QStringLiteral("http://") + sanitizeLine(address().toString()); }
+
+QString ClassHost::voteUrl() const { return servesWebApp() ? url() + QLatin1String(classroom::votePagePath) : url(); }
 
 Status ClassHost::saveClassDocuments(const QString& folder)
 {

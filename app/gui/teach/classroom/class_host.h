@@ -39,6 +39,8 @@ public:
     void checkLabChanged();
     bool hasLabChanged() const { return m_hasLabChanged; }
     void locateWebBuild(); ///< Searches again for the web build of HA Lab that is served to students.
+    /// Serves the web build in `folder`, or none if that is empty.
+    void setWebAppFolder(const std::string& folder) { m_classroom->setWebAppFolder(folder); }
     /// Restores the roster and results of an interrupted class. Call it before any student has joined.
     void restore(const classroom::SavedClass& interrupted);
 
@@ -56,8 +58,10 @@ public:
     const Lesson& lesson() const { return m_lesson; }
     const LessonCache& lessons() const { return m_lessons; }
     SocketAddress address() const { return m_classroom->address(); }
-    /// Returns the URL that students open in a browser, or an empty string if this installation has no web build.
+    /// Returns the URL that students open in a browser. It leads to the web app, or without one to the voting page.
     QString url() const;
+    QString voteUrl() const; ///< Returns the shortest URL of the voting page.
+    bool servesWebApp() const { return m_classroom->servesWebApp(); }
     bool hasUnsavedResults() const;
     /// Saves the results as an Excel workbook, or as CSV if `path` ends in .csv.
     Status save(const QString& path);

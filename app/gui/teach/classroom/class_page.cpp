@@ -71,7 +71,7 @@ void ClassPage::showInvitation()
     const auto code = QString::fromStdString(classroom::joinCodeOf(address));
     m_joinCode->setText(code);
     m_joinCode->setVisible(!code.isEmpty());
-    m_invitation->setText(m_classHost.url().isEmpty()
+    m_invitation->setText(!m_classHost.servesWebApp()
             ? tr("To join, run  halab --class %1  or choose Class, Join a class… and enter this code:")
                   .arg(sanitizeLine(address.toString()))
             : tr("To join, open %1 in a browser. In an installed HA Lab, enter this code:").arg(m_classHost.url()));

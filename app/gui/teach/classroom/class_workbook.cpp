@@ -30,7 +30,7 @@ QDate localDay(Time at) { return QDateTime::fromMSecsSinceEpoch(unixMilliseconds
 
 namespace {
 
-/// Builds the three sheets of the spreadsheet that holds the students' results.
+/// Builds the sheets of the spreadsheet that holds the students' results.
 class ClassTables {
     Q_DECLARE_TR_FUNCTIONS(ClassWorkbook)
 
@@ -53,9 +53,22 @@ public:
             .rows = {}};
         for (const auto& [number, seat] : roster.seats())
             add(seat);
+        m_votes = {.name = toCellText(tr("Votes")),
+            .columnTitles = toCellTexts({tr("Exercise"), tr("Question"), tr("Answer"), tr("Votes")}),
+            .rows = {}};
+        for (const auto& poll : roster.audience().polls())
+            for (const auto& [answer, count] : poll.tally())
+                m_votes.rows.push_back({toCellText(lessons.lessonFor(poll.question.lab).title), poll.question.prompt,
+                    poll.question.textOf(answer), double(count)});
     }
 
-    std::vector<Worksheet> sheets() const { return {m_results, m_students, m_answers}; }
+    std::vector<Worksheet> sheets() const
+    {
+        std::vector<Worksheet> out{m_results, m_students, m_answers};
+        if (!m_votes.rows.empty())
+            out.push_back(m_votes);
+        return out;
+    }
 
 private:
     static std::string toCellText(const QString& text) { return text.toStdString(); }
@@ -108,7 +121,7 @@ private:
     }
 
     const LessonCache& m_lessons;
-    Worksheet m_results, m_students, m_answers;
+    Worksheet m_results, m_students, m_answers, m_votes;
 };
 
 } // namespace

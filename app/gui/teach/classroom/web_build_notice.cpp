@@ -23,7 +23,18 @@ WebBuildNotice::WebBuildNotice(QWidget* parent)
     choose->setObjectName(QStringLiteral("choosePage"));
     choose->setAutoDefault(false);
     column->addWidget(m_text);
-    column->addWidget(choose, 0, Qt::AlignLeft);
+    auto* chooseArchive = new QPushButton(tr("Choose its archive…"), this);
+    chooseArchive->setObjectName(QStringLiteral("choosePageArchive"));
+    chooseArchive->setAutoDefault(false);
+    auto* buttons = new QHBoxLayout;
+    buttons->addWidget(choose);
+    buttons->addWidget(chooseArchive);
+    buttons->addStretch(1);
+    column->addLayout(buttons);
+    connect(chooseArchive, &QPushButton::clicked, this, [this] {
+        chooseFile(this, {.title = tr("Choose the archive of the web app"), .filters = tr("Archives (*.tar.gz)")},
+            [this](const QString& path) { setFolder(path); });
+    });
     connect(choose, &QPushButton::clicked, this, [this] {
         chooseFolder(this, {.title = tr("Choose the folder of the web app")},
             [this](const QString& folder) { setFolder(folder); });
@@ -48,7 +59,7 @@ void WebBuildNotice::setFolder(const QString& folder)
 
 void WebBuildNotice::showProblem(const QString& reason)
 {
-    m_text->setText(tr("Students cannot join with a browser, only with an installed HA Lab. %1").arg(reason));
+    m_text->setText(tr("Browsers can vote, but the exercises need an installed HA Lab or the web app. %1").arg(reason));
     show();
 }
 

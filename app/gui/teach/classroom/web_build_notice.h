@@ -6,8 +6,8 @@ namespace halab::app {
 
 class WrapLabel;
 
-/// Warns the teacher that browsers cannot join because HA Lab's web build is missing, and offers to choose its folder.
-/// Hidden if the web build is found.
+/// Warns the teacher that browsers can only vote because HA Lab's web build is missing, and offers to choose its folder
+/// or archive. Hidden if the web build is found.
 class WebBuildNotice : public QFrame {
     Q_OBJECT
 
@@ -15,7 +15,8 @@ public:
     explicit WebBuildNotice(QWidget* parent = nullptr);
 
     void refresh();
-    /// Saves `folder` as the location of the web build if it is complete, and otherwise shows what is missing.
+    /// Saves `folder`, or what an archive unpacks to, as the location of the web build if it is complete, and otherwise
+    /// shows what is missing.
     void setFolder(const QString& folder);
 
 Q_SIGNALS:

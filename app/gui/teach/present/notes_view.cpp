@@ -278,13 +278,13 @@ void NotesView::zoomNotes(int steps)
 void NotesView::showTime()
 {
     constexpr double minute = 60;
-    const double elapsed = m_presenter.elapsedSeconds(), planned = m_presenter.lesson().minutes * minute;
+    const double elapsed = m_presenter.elapsedSeconds(), planned = m_presenter.plannedMinutes() * minute;
     m_clock->setText(QTime::currentTime().toString(QStringLiteral("HH:mm")));
     m_timeBar->setVisible(planned > 0);
     m_timeBar->set(
         planned > 0 ? elapsed / planned : 0, elapsed > planned ? QStringLiteral("pending") : QStringLiteral("accent"));
     m_elapsedLabel->setText(planned > 0
-            ? tr("%1 of %2 min").arg(formatMinutesAndSeconds(elapsed)).arg(m_presenter.lesson().minutes)
+            ? tr("%1 of %2 min").arg(formatMinutesAndSeconds(elapsed)).arg(m_presenter.plannedMinutes())
             : formatMinutesAndSeconds(elapsed));
     setLook(
         m_elapsedLabel, "role", planned > 0 && elapsed > planned ? QStringLiteral("pending") : QStringLiteral("title"));

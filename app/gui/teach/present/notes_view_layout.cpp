@@ -7,6 +7,7 @@
 #include "gui/kit/widgets/text/elided_label.h"
 #include "gui/kit/widgets/widget_factories.h"
 #include "gui/kit/widgets/wrap_label.h"
+#include "gui/teach/present/audience_button.h"
 #include "gui/teach/present/notes_view.h"
 #include "gui/teach/present/presenter.h"
 #include "gui/teach/present/scene_view.h"
@@ -287,6 +288,7 @@ QFrame* NotesView::makeFooter()
     m_status->setProperty("role", "muted");
     row->addWidget(hintLabel, 1);
     row->addWidget(m_status);
+    row->addWidget(makeAudienceButton(m_presenter, bar));
     return bar;
 }
 

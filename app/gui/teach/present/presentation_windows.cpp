@@ -72,6 +72,11 @@ void PresentationWindows::raise()
         m_projector->setFocus(); // otherwise the first key press is lost
 }
 
+QWidget* PresentationWindows::teachersWindow() const
+{
+    return m_notes->isVisible() ? static_cast<QWidget*>(m_notes.get()) : m_projector.get();
+}
+
 /// Shows or hides the notes window. With two screens it is always visible, so it is only raised.
 void PresentationWindows::toggleNotes()
 {

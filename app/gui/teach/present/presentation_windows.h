@@ -34,6 +34,8 @@ public:
     NotesView& notes() { return *m_notes; }
     /// Raises and activates the window that receives the teacher's key presses.
     void raise();
+    /// Returns the window that the teacher is looking at, as the parent for a dialog.
+    QWidget* teachersWindow() const;
 
 Q_SIGNALS:
     void stepRequested(int step);

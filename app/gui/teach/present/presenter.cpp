@@ -82,8 +82,11 @@ SceneFrame Presenter::visibleFrame() const
         frame.scene.lead = tr("The lab returns to this moment…").toStdString();
         return frame;
     }
-    if (shown() && !isRunning())
-        return *shown();
+    if (shown() && !isRunning()) {
+        auto frame = *shown();
+        frame.room = m_roomNotice;
+        return frame;
+    }
     lab::Scene running{.step = m_liveSnapshot ? m_liveSnapshot->guide.currentStep : -1,
         .lead = runningText().toStdString(),
         .caption = m_latestEventCaption};
@@ -91,7 +94,21 @@ SceneFrame Presenter::visibleFrame() const
         running.lead = tr("%1 A moment ago:").arg(runningText()).toStdString();
         running.caption = shown()->scene.caption;
     }
-    return m_liveSnapshot ? buildFrame(running) : SceneFrame{{.scene = running}};
+    auto frame = m_liveSnapshot ? buildFrame(running) : SceneFrame{{.scene = running}};
+    frame.room = m_roomNotice;
+    return frame;
+}
+
+void Presenter::setRoomNotice(const RoomNotice& notice)
+{
+    if (std::exchange(m_roomNotice, notice) != notice)
+        Q_EMIT frameChanged();
+}
+
+bool Presenter::isVoteOpen() const
+{
+    return !m_isFinished && !talkPage() && shown() && shown()->scene.kind == lab::Scene::Kind::Question &&
+        !isRunning() && !m_votes.contains(sanitizeLine(shown()->scene.question.id));
 }
 
 std::vector<MovingGlyph> Presenter::visibleMessages() const
@@ -157,8 +174,7 @@ bool Presenter::advanceTalk()
 bool Presenter::revealVotes()
 {
     const auto question = sanitizeLine(shown()->scene.question.id);
-    if (shown()->scene.kind != lab::Scene::Kind::Question || isRunning() || !m_voteProvider ||
-        m_votes.contains(question))
+    if (!isVoteOpen() || !m_voteProvider)
         return false;
     const auto votes = m_voteProvider(question);
     if (votes.isEmpty())
@@ -255,6 +271,9 @@ bool Presenter::handleKey(const QKeyEvent& event)
         return zoom(-1), true;
     case Qt::Key_0:
         return zoom(0), true;
+    case Qt::Key_A:
+        Q_EMIT audienceRequested();
+        return true;
     case Qt::Key_N:
         Q_EMIT notesToggleRequested();
         return true;
@@ -271,6 +290,12 @@ bool Presenter::handleKey(const QKeyEvent& event)
     default:
         return false;
     }
+}
+
+int Presenter::plannedMinutes() const
+{
+    const auto* part = m_talk ? m_talk->labPart() : nullptr;
+    return part && part->demoMinutes > 0 ? part->demoMinutes : m_lesson.minutes;
 }
 
 double Presenter::elapsedSeconds() const

@@ -34,6 +34,10 @@ public:
     /// not hosting a class.
     using VoteProvider = std::function<QMap<QString, int>(const QString& question)>;
     void setVoteProvider(VoteProvider votes) { m_voteProvider = std::move(votes); }
+    /// Returns true if a question is shown whose votes have not been revealed.
+    bool isVoteOpen() const;
+    /// Adds `notice` to visibleFrame(), until it is replaced.
+    void setRoomNotice(const RoomNotice& notice);
 
     /// Makes the demo a part of `talk`, which must exist until finish().
     void setTalk(TalkNavigator* talk);
@@ -83,6 +87,8 @@ public:
     qreal zoomFactor() const { return m_zoom; }
     lab::SnapshotPtr liveSnapshot() const { return m_liveSnapshot; }
     double elapsedSeconds() const; ///< Returns the real time since the demo started.
+    int
+    plannedMinutes() const; ///< Returns what the talk's timetable gives the demo, or else the length of the exercise.
 
 Q_SIGNALS:
     /// Emitted when another scene is shown, the lab begins to run, the zoom changes, or the screen is blacked out or
@@ -91,6 +97,7 @@ Q_SIGNALS:
     void frameChanged(); ///< Emitted when visibleFrame() has changed in more than its messages.
     void messagesChanged();
     void notesToggleRequested();
+    void audienceRequested(); ///< Asks to let the audience in, or to show or hide the address if it is in.
     /// Asks to show the next overview or node comparison on the projector.
     void comparisonToggleRequested();
     /// Asks to switch the projector between the bright-room and the dark-room colours.
@@ -130,6 +137,7 @@ private:
     /// The value of LabController::waitsForReader() before the presentation, restored by finish().
     bool m_waitedForReader;
     VoteProvider m_voteProvider;
+    RoomNotice m_roomNotice;
     TalkNavigator* m_talk = nullptr;
     Lesson m_lesson;
     SceneFrameBuilder m_builder;

@@ -3,6 +3,7 @@
 #include "common/plain_text.h"
 #include "gui/session/lab_controller.h"
 #include "gui/teach/present/presenter.h"
+#include "gui/teach/present/talk_navigator.h"
 #include "lab/words/event_captions.h"
 
 #include <algorithm>
@@ -101,6 +102,8 @@ SceneFrame Presenter::buildFrame(const lab::Scene& scene) const
 {
     auto frame = m_builder.build(makePlayedScene(scene, m_liveSnapshot, m_history, m_story), m_history);
     frame.messages = m_messages;
+    frame.invitesAudience =
+        scene.number == 1 && scene.kind == lab::Scene::Kind::Opening && !(m_talk && m_talk->hasPages());
     if (scene.kind != lab::Scene::Kind::Question)
         frame.votes = m_votes.value(sanitizeLine(scene.question.id));
     return frame;

@@ -1,5 +1,6 @@
 // The part of Presenter that takes the lab back to an earlier scene: to improvise from there, or to end improvising.
 
+#include "common/plain_text.h"
 #include "gui/session/lab_controller.h"
 #include "gui/teach/present/presenter.h"
 
@@ -68,6 +69,10 @@ void Presenter::beginReturn(std::function<void()> onReady)
 {
     m_frames.resize(m_shownIndex + 1);
     m_firstLiveFrame = int(m_frames.size());
+    m_votes.clear(); // the questions of the dropped frames will be asked again
+    for (const auto& frame : std::as_const(m_frames))
+        if (!frame.votes.isEmpty())
+            m_votes[sanitizeLine(frame.scene.question.id)] = frame.votes;
     m_return = Return{std::move(onReady)};
     m_isRestarting = true;
     m_controller.returnDemoTo(m_frames.last().scene.step);
@@ -89,8 +94,13 @@ void Presenter::continueReturn()
         return m_controller.continueDemo(m_lastSceneNumber);
     }
     const auto finished = std::exchange(m_return, std::nullopt);
-    m_frames.removeLast();
+    const auto replaced = m_frames.takeLast();
     addNewScenes();
+    if (auto& frame = m_frames[m_shownIndex];
+        !replaced.votes.isEmpty() && frame.scene.question.id == replaced.scene.question.id) {
+        frame.votes = replaced.votes;
+        emitAllChanged();
+    }
     if (finished)
         finished->onReady();
 }

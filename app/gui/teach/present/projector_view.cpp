@@ -1,6 +1,9 @@
 #include "gui/teach/present/projector_view.h"
 
+#include "gui/kit/platform/capabilities.h"
+#include "gui/kit/theme/theme.h"
 #include "gui/session/lab_controller.h"
+#include "gui/teach/present/audience_button.h"
 #include "gui/teach/present/node_comparison_view.h"
 #include "gui/teach/present/presenter.h"
 #include "gui/teach/present/scene_view.h"
@@ -10,6 +13,9 @@
 #include <QKeyEvent>
 #include <QMouseEvent>
 #include <QPainter>
+#include <QPushButton>
+
+#include <algorithm>
 
 namespace halab::app {
 
@@ -18,6 +24,7 @@ ProjectorView::ProjectorView(LabController& controller, Presenter& presenter)
     , m_scene(new SceneView(this))
     , m_pairView(new NodeComparisonView(controller, m_scene))
     , m_story(new LaneView(m_scene))
+    , m_audienceButton(makeAudienceButton(presenter, this))
 {
     constexpr int cursorHideDelayMs = 2000;
     setObjectName(QStringLiteral("projector"));
@@ -91,6 +98,7 @@ void ProjectorView::showFrame()
     m_scene->setVisible(!m_presenter.isBlack());
     m_scene->setZoom(m_presenter.zoomFactor());
     m_scene->showFrame(frame);
+    placeAudienceButton(frame);
     if (!m_pair || !frame.snapshot)
         return;
     m_pairView->setFontPixels(qRound(m_scene->fontPixels()));
@@ -100,6 +108,19 @@ void ProjectorView::showFrame()
     if (m_pair->overview == ProjectorContent::Overview::Story)
         m_story->setLanes(makeSceneStoryLanes(
             selectSceneStory({.step = frame.scene.step}, *frame.snapshot, m_presenter.story()), *frame.snapshot));
+}
+
+/// Offers the button on the first pages, unless the address is shown already.
+void ProjectorView::placeAudienceButton(const SceneFrame& frame)
+{
+    const int em = std::max(1, qRound(m_scene->fontPixels()));
+    m_audienceButton->setVisible(frame.invitesAudience && frame.room.url.isEmpty() && !m_presenter.isBlack() &&
+        hasCapability(Capability::Sockets));
+    auto font = Theme::font();
+    font.setPixelSize(em);
+    m_audienceButton->setFont(font);
+    m_audienceButton->adjustSize();
+    m_audienceButton->move(width() - m_audienceButton->width() - em / 2, em / 2);
 }
 
 void ProjectorView::paintEvent(QPaintEvent* /*event*/) { QPainter(this).fillRect(rect(), Qt::black); }

@@ -11,6 +11,8 @@
 
 #include <optional>
 
+class QPushButton;
+
 namespace halab::app {
 
 class LabController;
@@ -19,6 +21,7 @@ class NodeComparisonView;
 class Presenter;
 class SceneView;
 class TopologyView;
+struct SceneFrame;
 
 class ProjectorView : public QWidget {
     Q_OBJECT
@@ -51,11 +54,13 @@ private:
     void showFrame();
     void showCursorBriefly();
     void connectTopology();
+    void placeAudienceButton(const SceneFrame& frame);
 
     Presenter& m_presenter;
     SceneView* m_scene;
     NodeComparisonView* m_pairView;
     LaneView* m_story;
+    QPushButton* m_audienceButton;
     std::optional<ProjectorContent> m_pair; ///< See setPair().
     QTimer m_hideCursorTimer;
 };

@@ -1,15 +1,25 @@
 #pragma once
 
 #include "common/demo/played_scene.h"
+#include "common/talk/talk.h"
 #include "gui/session/message_animator.h"
 #include "gui/views/evidence/pod_history.h"
 #include "gui/views/evidence/sample_history.h"
 
 #include <QMap>
+#include <QStringList>
 
 #include <vector>
 
 namespace halab::app {
+
+/// What an open class adds to a scene.
+struct RoomNotice {
+    QString url = {}; ///< Where the audience joins. Empty if the scene does not show it.
+    QStringList status = {}; ///< Lines such as "29 of 32 have voted."
+
+    bool operator==(const RoomNotice&) const = default;
+};
 
 /// Everything that a SceneView needs to draw one scene. It stays valid when the lab moves on or ends.
 struct SceneFrame : PlayedScene {
@@ -17,6 +27,9 @@ struct SceneFrame : PlayedScene {
     Lanes lanes = {}; ///< For a scene that shows the story, samples or pods.
     /// How many students gave each answer, by a choice's ID or text, or by a number. Empty if no votes are shown.
     QMap<QString, int> votes = {};
+    RoomNotice room = {};
+    TalkAssignment assignment = {}; ///< For a talk's page "Your turn".
+    bool invitesAudience = false; ///< For a talk's page that shows how to join.
 };
 
 /// Returns the timeline of `story`, which ends at the time of `snapshot`.

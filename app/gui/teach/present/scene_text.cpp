@@ -25,7 +25,7 @@ QString sceneLineColorName(lab::SceneLine::Kind kind)
 
 } // namespace
 
-void SceneText::showScene(const PlayedScene& played)
+void SceneText::showScene(const PlayedScene& played, const QStringList& remarks)
 {
     constexpr std::size_t boldBytesMax = 160, linesMax = 100;
     const auto plain = [](const std::string& text) { return keepFlagsAndUnitsIntact(labTextAsLine(text)); };
@@ -49,6 +49,8 @@ void SceneText::showScene(const PlayedScene& played)
             .colorName = sceneLineColorName(line.kind),
             .isBold = line.kind == lab::SceneLine::Kind::Heading});
     }
+    for (const auto& remark : remarks)
+        m_paragraphs.append({.text = remark, .isRemark = true});
     m_paragraphs = m_paragraphs.mid(0, linesMax);
     update();
 }
@@ -64,7 +66,7 @@ QFont SceneText::fontOf(const Paragraph& paragraph, int pixels) const
     auto font = paragraph.isBold               ? Theme::font(1, QFont::Bold)
         : m_subject == lab::SceneSubject::File ? Theme::mono(1)
                                                : Theme::font();
-    font.setPixelSize(pixels);
+    font.setPixelSize(paragraph.isRemark ? std::max(1, pixels * 2 / 3) : pixels);
     return font;
 }
 

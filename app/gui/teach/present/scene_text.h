@@ -12,7 +12,8 @@ class SceneText : public QWidget {
 public:
     using QWidget::QWidget;
 
-    void showScene(const PlayedScene& played);
+    /// `remarks` follow the scene's own text.
+    void showScene(const PlayedScene& played, const QStringList& remarks);
     /// Sets the size of the scene's smallest font.
     void setFontPixels(qreal pixels);
 
@@ -25,6 +26,7 @@ private:
         QString sign = {}; ///< Stands in front of a file's line.
         QString colorName = {}; ///< The semantic colour of a line's background, or of a list's symbol.
         bool isBold = false;
+        bool isRemark = false; ///< Is smaller than the headline above it.
     };
 
     QFont fontOf(const Paragraph& paragraph, int pixels) const;

@@ -1,17 +1,22 @@
 #include "gui/teach/present/scene_view.h"
 
 #include "common/lab_time.h"
+#include "common/plain_text.h"
 #include "gui/kit/theme/theme.h"
 #include "gui/teach/present/caption_panel.h"
+#include "gui/teach/present/join_panel.h"
 #include "gui/teach/present/scene_chart.h"
 #include "gui/teach/present/scene_pointer.h"
 #include "gui/teach/present/scene_text.h"
+#include "gui/teach/present/vote_board.h"
 #include "gui/views/lanes/lane_view.h"
 #include "gui/views/topology/topology_view.h"
 
+#include <QLabel>
 #include <QPainter>
 
 #include <algorithm>
+#include <utility>
 
 namespace halab::app {
 
@@ -30,9 +35,16 @@ SceneView::SceneView(QWidget* parent)
     , m_text(new SceneText(this))
     , m_lanes(new LaneView(this))
     , m_chart(new SceneChart(this))
+    , m_board(new VoteBoard(this))
     , m_caption(new CaptionPanel(this))
+    , m_join(new JoinPanel(this))
+    , m_timingMark(new QLabel(tr("times are shortened"), this))
 {
     setObjectName(QStringLiteral("scene"));
+    m_board->setObjectName(QStringLiteral("voteBoard"));
+    m_timingMark->setObjectName(QStringLiteral("timingMark"));
+    m_timingMark->setAlignment(Qt::AlignCenter);
+    m_timingMark->hide();
     m_topology->setProjectorMode(true);
     m_lanes->setAttribute(Qt::WA_TransparentForMouseEvents);
     m_lanes->setFrameShape(QFrame::NoFrame);
@@ -48,8 +60,19 @@ void SceneView::showFrame(const SceneFrame& frame)
 {
     const auto& scene = frame.scene;
     m_subject = scene.subject;
-    m_caption->setTexts(sceneTextsOf(frame));
-    m_text->showScene(frame);
+    const bool isTitle = m_subject == lab::SceneSubject::Title;
+    m_isVoteScene = scene.kind == lab::Scene::Kind::Question && (isTitle || !frame.votes.isEmpty());
+    const bool hasLargeStatus = isTitle && !m_isVoteScene;
+    auto texts = sceneTextsOf(frame);
+    if (!hasLargeStatus)
+        texts.details = (QStringList(texts.details) + frame.room.status).join(u' ').trimmed();
+    m_caption->setTexts(texts);
+    if (isTitle)
+        texts.lead = (labTextAsLine(scene.headline) + u' ' + texts.lead).trimmed();
+    m_board->setTexts(texts);
+    m_text->showScene(frame, hasLargeStatus ? frame.room.status : QStringList());
+    m_join->setUrl(frame.room.url);
+    m_timingMark->setVisible(frame.snapshot && frame.snapshot->timing == "classroom");
     m_pointer->pointAt(scene.focus);
     if (const auto& snapshot = frame.snapshot) {
         m_topology->showSnapshot(snapshot, frame.state);
@@ -68,7 +91,13 @@ void SceneView::showFrame(const SceneFrame& frame)
     updateLayout();
 }
 
-void SceneView::setCornerText(const QString& text) { m_caption->setCornerText(text); }
+void SceneView::setCornerText(const QString& text)
+{
+    m_cornerText = text;
+    m_caption->setCornerText(text);
+    if (showsBoard())
+        update();
+}
 
 void SceneView::setZoom(qreal zoom)
 {
@@ -92,6 +121,8 @@ qreal SceneView::fontPixels() const
 QWidget* SceneView::subjectWidget() const
 {
     using enum lab::SceneSubject;
+    if (m_isVoteScene)
+        return m_board;
     switch (m_subject) {
     case Picture:
         return m_topology;
@@ -106,21 +137,57 @@ QWidget* SceneView::subjectWidget() const
     }
 }
 
+/// Places the caption and the address, and returns the area that is left for the subject.
+QRect SceneView::placeCaption(qreal em)
+{
+    constexpr qreal joinWidthEm = 10.5, largeJoinWidthEm = 17, joinAspect = 1.12;
+    const bool isJoinLarge = m_subject == lab::SceneSubject::Title && !m_isVoteScene;
+    const bool isJoinInCaption = !m_join->isHidden() && !isJoinLarge && !showsBoard();
+    const int margin = int(em / m_zoom);
+    const int joinWidth = m_join->isHidden() ? 0 : int((isJoinLarge ? largeJoinWidthEm : joinWidthEm) * em / m_zoom);
+    const int captionWidth = width() - (isJoinInCaption ? joinWidth : 0);
+    int captionHeight = showsBoard() ? 0 : m_caption->layOut(captionWidth, em, int(sceneCaptionShareMax * height()));
+    if (isJoinInCaption)
+        captionHeight = std::max(captionHeight, joinWidth);
+    const QRect above(0, 0, width(), height() - captionHeight);
+    m_caption->setGeometry(0, above.height(), captionWidth, captionHeight);
+    m_caption->raise();
+    m_board->setSizes(em, joinWidth);
+    QRect join(0, 0, joinWidth, int(joinAspect * joinWidth));
+    join.moveBottomRight(above.bottomRight() - QPoint(margin, margin));
+    m_join->setGeometry(isJoinInCaption ? QRect(captionWidth, above.height(), joinWidth, captionHeight) : join);
+    return isJoinLarge ? above.adjusted(0, 0, -joinWidth, 0) : above;
+}
+
+/// Puts the mark on the caption's upper edge, where it covers no text.
+void SceneView::placeTimingMark(qreal em, int captionTop)
+{
+    const auto& colors = Theme::instance().colors();
+    auto font = Theme::font();
+    font.setPixelSize(std::max(1, qRound(em)));
+    m_timingMark->setFont(font);
+    const auto style = QStringLiteral("background: %1; color: %2").arg(colors.accentSoft.name(), colors.text.name());
+    if (m_timingMark->styleSheet() != style)
+        m_timingMark->setStyleSheet(style);
+    const QSize size(QFontMetrics(font).horizontalAdvance(m_timingMark->text()) + int(em), int(1.3 * em));
+    const int top = showsBoard() ? 0 : captionTop - int(0.6 * em);
+    m_timingMark->setGeometry({QPoint(m_caption->width() - size.width(), top), size});
+    m_timingMark->raise();
+}
+
 void SceneView::updateLayout()
 {
     const qreal em = fontPixels();
-    const int captionHeight = m_caption->layOut(width(), em, int(sceneCaptionShareMax * height()));
-    m_caption->setGeometry(0, height() - captionHeight, width(), captionHeight);
-    m_caption->raise();
-    const QRect above(0, 0, width(), height() - captionHeight);
-    const int side = int(1.5 * em / m_zoom), top = int(0.6 * em / m_zoom);
+    const QRect above = placeCaption(em);
+    placeTimingMark(em, above.height());
+    const int side = int((showsBoard() ? 2.5 : 1.5) * em / m_zoom), top = int((showsBoard() ? 1.3 : 0.6) * em / m_zoom);
     const QRect subjectArea = above.adjusted(side, top, -side, -top);
     QWidget* shown = m_replacement ? m_replacement : subjectWidget();
     m_topology->setScale(em * scenePictureFontPixels / sceneFontPixels / Theme::letter());
     m_lanes->setFontPixels(qRound(em));
     m_chart->setFontPixels(em);
     m_text->setFontPixels(em);
-    for (auto* part : std::initializer_list<QWidget*>{m_topology, m_lanes, m_chart, m_text})
+    for (auto* part : std::initializer_list<QWidget*>{m_topology, m_lanes, m_chart, m_text, m_board})
         if (part != shown)
             part->hide();
     shown->setGeometry(shown == m_topology ? above : subjectArea);
@@ -140,6 +207,13 @@ void SceneView::paintEvent(QPaintEvent* /*event*/)
 {
     QPainter painter(this);
     painter.fillRect(rect(), Theme::instance().colors().panel);
+    if (!showsBoard())
+        return;
+    auto font = Theme::font();
+    font.setPixelSize(std::max(1, qRound(fontPixels())));
+    painter.setFont(font);
+    painter.setPen(Theme::instance().colors().muted);
+    painter.drawText(QRect(m_board->x(), 0, m_board->width(), height()), Qt::AlignLeft | Qt::AlignTop, m_cornerText);
 }
 
 } // namespace halab::app

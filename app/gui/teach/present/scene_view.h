@@ -8,14 +8,18 @@
 
 #include <QWidget>
 
+class QLabel;
+
 namespace halab::app {
 
 class CaptionPanel;
+class JoinPanel;
 class LaneView;
 class SceneChart;
 class ScenePointer;
 class SceneText;
 class TopologyView;
+class VoteBoard;
 
 class SceneView : public QWidget {
     Q_OBJECT
@@ -45,6 +49,9 @@ protected:
 
 private:
     void updateLayout();
+    QRect placeCaption(qreal em);
+    void placeTimingMark(qreal em, int captionTop);
+    bool showsBoard() const { return m_isVoteScene && !m_replacement; }
     QWidget* subjectWidget() const;
 
     TopologyView* m_topology;
@@ -52,9 +59,14 @@ private:
     SceneText* m_text;
     LaneView* m_lanes;
     SceneChart* m_chart;
+    VoteBoard* m_board;
     CaptionPanel* m_caption;
+    JoinPanel* m_join;
+    QLabel* m_timingMark;
     QWidget* m_replacement = nullptr;
     lab::SceneSubject m_subject = lab::SceneSubject::Picture;
+    QString m_cornerText;
+    bool m_isVoteScene = false; ///< The scene is a question with its votes, or with nothing else to look at.
     qreal m_zoom = 1;
 };
 

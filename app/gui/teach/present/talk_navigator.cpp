@@ -23,8 +23,13 @@ void TalkNavigator::continueAfter(const QList<SceneFrame>& finishedDemo)
     m_isLabOpen = false;
     while (!m_labPart && m_nextPart < m_talk.parts.size()) {
         const auto& part = m_talk.parts[m_nextPart++];
-        for (const auto& card : part.cards)
-            m_pages << makeCardFrame(card);
+        for (const auto& card : part.cards) {
+            auto page = makeCardFrame(card);
+            page.invitesAudience = part.invitesAudience || m_pages.isEmpty();
+            if (&card == &part.cards.back())
+                page.assignment = part.assignment;
+            m_pages << page;
+        }
         if (!part.labFolder.empty())
             m_labPart = &part;
     }

@@ -27,6 +27,7 @@ public:
 
     /// Returns the page that covers the lab, or nullptr if the lab is shown.
     const SceneFrame* page() const { return m_index < m_pages.size() ? &m_pages[m_index] : nullptr; }
+    bool hasPages() const { return !m_pages.isEmpty(); } ///< Returns false for the demo of a single lab.
     /// Returns the scene after the current page, or after the demo if the lab is shown. Returns nullptr if the lab or
     /// the end comes next.
     const lab::Scene* upcomingScene() const;

@@ -2,6 +2,7 @@
 
 #include "classroom/join_code.h"
 #include "gui/kit/theme/theme.h"
+#include "gui/kit/widgets/qr_code.h"
 #include "gui/kit/widgets/screens.h"
 #include "gui/kit/widgets/text/display_text.h"
 #include "gui/kit/widgets/text/elided_label.h"
@@ -79,21 +80,22 @@ QFrame* WallView::makeInvitation()
     m_joinInstructions = new WrapLabel(m_invitationCard);
     m_joinCode = new QLabel(m_invitationCard);
     m_joinCode->setObjectName(QStringLiteral("wallCode"));
-    m_joinCode->setAlignment(Qt::AlignRight);
     m_studentCountLabel = new QLabel(m_invitationCard);
     m_studentCountLabel->setObjectName(QStringLiteral("wallCount"));
-    m_studentCountLabel->setAlignment(Qt::AlignRight);
+    m_studentCountLabel->setAlignment(Qt::AlignRight | Qt::AlignVCenter);
+    m_qrCode = new QrCodeView(m_invitationCard);
     auto* row = new QHBoxLayout(m_invitationCard);
+    row->addWidget(m_qrCode);
     auto* left = new QVBoxLayout;
     left->addWidget(m_joinHeading);
     left->addWidget(m_address);
     left->addWidget(m_joinInstructions);
-    left->addStretch(1);
-    auto* right = new QVBoxLayout;
-    right->addWidget(m_joinCode);
-    right->addWidget(m_studentCountLabel);
+    auto* codeRow = new QHBoxLayout;
+    codeRow->addWidget(m_joinCode);
+    codeRow->addWidget(m_studentCountLabel, 1);
+    left->addLayout(codeRow);
+    left->setSpacing(0);
     row->addLayout(left, 1);
-    row->addLayout(right);
     return m_invitationCard;
 }
 
@@ -124,15 +126,18 @@ void WallView::refresh()
     m_title->setText(day.title);
     m_endTimeLabel->setText(day.until);
     m_nextItemLabel->setText(day.next);
-    m_address->setText(m_classHost.url().isEmpty() ? sanitizeLine(address.toString()) : m_classHost.url());
-    m_joinInstructions->setText(m_classHost.url().isEmpty()
-            ? tr("In HA Lab, choose Class, Join a class…")
+    m_address->setText(m_classHost.url());
+    m_qrCode->setText(m_classHost.url());
+    m_qrCode->setVisible(m_qrCode->hasCode());
+    m_joinInstructions->setText(!m_classHost.servesWebApp()
+            ? tr("To vote, open this address on your phone. In HA Lab, choose Class, Join a class…")
             : tr("Open this address in a browser, or enter the code in HA Lab."));
     const auto code = QString::fromStdString(classroom::joinCodeOf(address));
     m_joinCode->setText(code);
     m_joinCode->setVisible(!code.isEmpty());
+    const auto studentCount = std::ranges::count_if(seats, [](const auto& entry) { return entry.second.isConnected; });
     m_studentCountLabel->setText(
-        tr("Joined: %1").arg(std::ranges::count_if(seats, [](const auto& entry) { return entry.second.isConnected; })));
+        tr("Joined: %1").arg(std::size_t(studentCount) + m_classHost.roster().audience().phoneCount()));
     if (std::exchange(m_elapsedFraction, day.elapsedFraction) != day.elapsedFraction)
         update();
 }
@@ -145,6 +150,7 @@ void WallView::updateLayout()
     layout()->setSpacing(scaled(14));
     m_invitationCard->layout()->setContentsMargins(scaled(50), scaled(36), scaled(50), scaled(36));
     m_invitationCard->layout()->setSpacing(scaled(40));
+    m_qrCode->setFixedSize(scaled(340), scaled(340));
     for (auto* label :
         std::initializer_list<QWidget*>{m_course, m_titleCaption, m_joinInstructions, m_studentCountLabel})
         setFontPixelSize(*label, Theme::font(), smallFontPixels * unit);
@@ -155,7 +161,7 @@ void WallView::updateLayout()
     setFontPixelSize(*m_joinHeading, Theme::font(1, QFont::DemiBold), 52 * unit);
     constexpr int defaultCodeLength = 9; // length of the join code with the default port
     setFontPixelSize(*m_address, Theme::font(1, QFont::DemiBold), 56 * unit);
-    setFontPixelSize(*m_joinCode, Theme::mono(), (m_joinCode->text().size() > defaultCodeLength ? 76 : 116) * unit);
+    setFontPixelSize(*m_joinCode, Theme::mono(), (m_joinCode->text().size() > defaultCodeLength ? 76 : 96) * unit);
 }
 
 void WallView::resizeEvent(QResizeEvent* event)

@@ -12,6 +12,7 @@ namespace halab::app {
 
 class ClassHost;
 class ElidedLabel;
+class QrCodeView;
 class WrapLabel;
 
 class WallView : public QWidget {
@@ -47,6 +48,7 @@ private:
     QLabel* m_endTimeLabel;
     ElidedLabel* m_nextItemLabel;
     QFrame* m_invitationCard = nullptr;
+    QrCodeView* m_qrCode = nullptr;
     QLabel* m_joinHeading = nullptr;
     QLabel* m_address = nullptr;
     WrapLabel* m_joinInstructions = nullptr;

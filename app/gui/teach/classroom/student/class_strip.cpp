@@ -4,6 +4,7 @@
 #include "gui/kit/widgets/text/display_text.h"
 #include "gui/kit/widgets/text/elided_label.h"
 #include "gui/kit/widgets/wrap_label.h"
+#include "gui/teach/classroom/student/ballot_card.h"
 #include "gui/teach/classroom/student/student_session.h"
 
 #include <QAccessible>
@@ -52,6 +53,10 @@ ClassStrip::ClassStrip(StudentSession& session, QWidget* parent)
     m_grid->setVerticalSpacing(4);
     column->addLayout(m_grid);
     column->addWidget(makeMessageCard());
+    auto* ballot = new BallotCard(this);
+    column->addWidget(ballot);
+    connect(&session, &StudentSession::ballotChanged, ballot, &BallotCard::setBallot);
+    connect(ballot, &BallotCard::voted, &session, &StudentSession::vote);
     connect(&session, &StudentSession::changed, this, &ClassStrip::refresh);
     connect(&session, &StudentSession::teacherMessageReceived, this, &ClassStrip::addMessage);
     connect(

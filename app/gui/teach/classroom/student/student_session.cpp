@@ -51,6 +51,7 @@ void StudentSession::join(const Endpoint& server, const QString& name)
         return Q_EMIT changed();
     }
     closeConnection();
+    Q_EMIT ballotChanged({});
     freeze(false); // lift a previous teacher's freeze
     m_savedSeat = SavedSeat::findOrCreate(address, name);
     m_isWatched = m_isConnectionLost = m_isDisplaced = m_isOtherStudentsRun = false;
@@ -125,7 +126,17 @@ classroom::ClassClient::Callbacks StudentSession::makeCallbacks()
                     m_isDisplaced = true;
                     end({});
                 });
+            },
+        .onBallotChanged =
+            [this](const classroom::Ballot& ballot) {
+                postIfStillJoined([this, ballot] { Q_EMIT ballotChanged(ballot); });
             }};
+}
+
+void StudentSession::vote(const classroom::Vote& vote)
+{
+    if (isInClass())
+        m_connection->attendance->vote(vote);
 }
 
 void StudentSession::welcome(const classroom::JoinResponse& welcome)
@@ -222,6 +233,7 @@ void StudentSession::end(const QString& reason)
     }
     SavedSeat::unbindFromTab();
     m_connection.reset();
+    Q_EMIT ballotChanged({});
     m_isWatched = false;
     freeze(false);
     Q_EMIT changed();

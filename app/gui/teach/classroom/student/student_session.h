@@ -34,6 +34,7 @@ public:
     /// reload.
     void rejoin(bool keepsOpenLab = false);
     void leave();
+    void vote(const classroom::Vote& vote); ///< Answers the question of the teacher's demo.
     /// Tries again to open the class's current exercise.
     void openTask();
 
@@ -56,6 +57,9 @@ public:
 
 Q_SIGNALS:
     void changed();
+    /// Emitted when the question of the teacher's demo or the counted vote changes. `ballot` is empty between
+    /// questions.
+    void ballotChanged(const halab::classroom::Ballot& ballot);
     /// Emitted when the teacher sends a hint or an explanation.
     void teacherMessageReceived(const QString& text);
     /// Asks the window to open a lab from the lab list. If `run` has finished steps, the lab resumes after them;

@@ -3,9 +3,9 @@
 #include "gui/kit/widgets/text/display_text.h"
 #include "gui/learn/course/lab_list.h"
 #include "gui/session/lab_controller.h"
-#include "gui/teach/classroom/progress.h"
 #include "gui/teach/classroom/student/student_session.h"
 #include "gui/teach/classroom/student/task_lab.h"
+#include "lab/live/class_progress.h"
 #include "lab/loading/lab_bundle.h"
 #include "share/link_lab.h"
 

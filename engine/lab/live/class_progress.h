@@ -5,10 +5,10 @@
 #include "classroom/messages.h"
 #include "exercise/guide_view.h"
 
-namespace halab::app {
+namespace halab::lab {
 
 /// Builds the student's progress report for the teacher. The report contains no data about the lab's nodes. Answers to
 /// questions are the only text typed by the student that it includes.
-classroom::StudentProgress progressOf(const lab::GuideView& guide);
+classroom::StudentProgress progressOf(const GuideView& guide);
 
-} // namespace halab::app
+} // namespace halab::lab
