@@ -280,10 +280,10 @@ void Progress::findings(const lab::CheckView& check)
 /// The table, a line a round as soon as it is decided.
 void Progress::rounds(const lab::StepView& step)
 {
-    if (std::exchange(m_trials[step.id], step.trials) != step.trials) {
-        for (const auto& [title, finding] : step.trials)
-            terminal::line(finding.empty() ? "    ✔ " + title : "    ✖ " + title + ": " + finding);
-    }
+    const auto printed = std::exchange(m_trials[step.id], step.trials);
+    for (auto trial = std::ranges::mismatch(step.trials, printed).in1; trial != step.trials.end(); ++trial)
+        terminal::line(
+            trial->finding.empty() ? "    ✔ " + trial->title : "    ✖ " + trial->title + ": " + trial->finding);
     for (const auto& round : step.rounds) {
         auto& before = m_rounds[step.id + "/" + round.name];
         if (round.verdict != before && round.verdict != lab::ExerciseVerdict::Unknown)

@@ -54,6 +54,14 @@ public:
             return {};
         return readHeldAlerts({m_host.clock(), *m_alerts, *m_silences, *m_log, *m_generation, steadyEpoch, skew});
     }
+    void forgetAlerts()
+    {
+        if (!m_generation)
+            return;
+        m_alerts->clear();
+        m_log->clear();
+        replaceGeneration(m_generation->config, m_templates);
+    }
 
 private:
     Status startParts();
@@ -101,6 +109,7 @@ private:
     std::unique_ptr<ApiV1> m_apiV1;
     std::unique_ptr<Web> m_web;
     std::unique_ptr<Generation> m_generation;
+    std::shared_ptr<const Templates> m_templates; ///< Those of m_generation.
     std::optional<Config> m_firstConfig; ///< read before joining, and not yet in use
     std::unique_ptr<web::Access> m_access; ///< of --web.config.file
     std::vector<std::unique_ptr<http::Server>> m_servers;
@@ -442,6 +451,7 @@ Status AlertmanagerNode::reload()
 void AlertmanagerNode::replaceGeneration(Config config, std::shared_ptr<const Templates> templates)
 {
     m_configHash.set(config.hash());
+    m_templates = templates;
     m_api->update(nullptr);
     if (m_generation)
         m_generation->dispatcher.stop();
@@ -523,6 +533,14 @@ std::optional<model::HeldAlerts> heldAlertsOf(const Node& node, Time steadyEpoch
 {
     const auto* server = dynamic_cast<const AlertmanagerNode*>(&node);
     return server ? std::optional(server->heldAlerts(steadyEpoch, skew)) : std::nullopt;
+}
+
+bool forgetAlerts(Node& node)
+{
+    auto* server = dynamic_cast<AlertmanagerNode*>(&node);
+    if (server != nullptr)
+        server->forgetAlerts();
+    return server != nullptr;
 }
 
 std::unique_ptr<Node> makeServer(Host& host, Options options)

@@ -18,4 +18,8 @@ std::unique_ptr<Node> makeServer(Host& host, Options options);
 /// `steadyEpoch` is the lab time at which Clock::elapsed() was zero, and `skew` the offset of the node's clock.
 std::optional<model::HeldAlerts> heldAlertsOf(const Node& node, Time steadyEpoch, Duration skew);
 
+/// Makes the node drop its alerts, groups and notification log. It keeps its silences, peers and loaded configuration.
+/// Returns false if `node` is not from makeServer().
+bool forgetAlerts(Node& node);
+
 } // namespace halab::alertmanager

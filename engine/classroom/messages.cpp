@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <array>
 #include <cmath>
+#include <limits>
 #include <tuple>
 #include <utility>
 
@@ -83,10 +84,20 @@ bool StudentProgress::isBehind(const StudentProgress& other) const
     return rank(*this) < rank(other);
 }
 
+std::string ClassTask::nameWithIncident(const std::string& lab, std::uint64_t incident)
+{
+    const auto suffix = '.' + std::to_string(incident);
+    return incident == 0 ? lab : lab.substr(0, idBytesMax - suffix.size()) + suffix;
+}
+
+std::string ClassTask::labId() const { return incident == 0 ? lab : lab.substr(0, lab.rfind('.')); }
+
 void writeJson(json::Writer& out, const ClassTask& task)
 {
     out.beginObject().field("lab", task.lab).field("timing", task.timing).field("step", task.step);
     out.field("course", task.course).field("digest", task.labDigest).key("bytes").unsignedInteger(task.labSizeBytes);
+    if (task.incident != 0)
+        out.key("incident").unsignedInteger(task.incident);
     out.field("own", task.isTeachersOwnLab).endObject();
 }
 
@@ -98,7 +109,8 @@ ClassTask parseTask(const json::Value& value)
         .course = truncateToLine(value["course"].text(), courseBytesMax),
         .labDigest = parseDigest(value["digest"]),
         .labSizeBytes = static_cast<std::size_t>(clampedIntOf(value["bytes"], 0, static_cast<int>(labBytesMax) + 1, 0)),
-        .isTeachersOwnLab = value["own"].boolOr(false)};
+        .isTeachersOwnLab = value["own"].boolOr(false),
+        .incident = static_cast<std::uint64_t>(clampedIntOf(value["incident"], 0, std::numeric_limits<int>::max(), 0))};
 }
 
 void writeJson(json::Writer& out, const StudentProgress& progress)

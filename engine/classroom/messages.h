@@ -87,6 +87,13 @@ struct ClassTask {
     /// True if the assigned lab is the teacher's own and not part of the course. A student's local lab with the same ID
     /// then counts as a different lab.
     bool isTeachersOwnLab = false;
+    /// The number of the incident that everybody gets, or 0. `lab` then is the nameWithIncident().
+    std::uint64_t incident = 0;
+
+    /// Returns the name under which a class keeps the results of one incident, or `lab` itself for 0.
+    static std::string nameWithIncident(const std::string& lab, std::uint64_t incident);
+    /// Returns `lab` without the number of the incident.
+    std::string labId() const;
 
     bool operator==(const ClassTask&) const = default;
 };

@@ -44,6 +44,7 @@ struct Action {
         Round, ///< id: its name, value: its title; it begins
         Play, ///< presses the step's button
         Drill, ///< drill
+        BeginTry, ///< clears the leftovers of earlier outages, and notes the state to judge
     };
 
     Kind kind = Kind::Wait;

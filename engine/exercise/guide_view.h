@@ -24,6 +24,7 @@ namespace halab::lab {
 
 struct DecidingMoment;
 struct DrillTrials;
+struct IncidentReport;
 
 /// One phase of a measured latency, such as the time that an alert spends pending before it fires.
 struct LatencyPart {
@@ -313,6 +314,7 @@ struct IncidentView {
     std::uint64_t number = 0;
     /// The IDs of the cause and of the exercise that teaches it. Both are empty while the incident is open.
     std::string cause = {}, exercise = {};
+    std::shared_ptr<const IncidentReport> report = {}; ///< Never nullptr in a Runner's view.
 };
 
 struct GuideView {

@@ -3,20 +3,29 @@
 #include "base/hash.h"
 
 #include <algorithm>
+#include <utility>
 
 namespace halab::lab {
 
+std::uint64_t rankCause(const std::string& id, std::uint64_t number)
+{
+    return xxh64(id + ' ' + std::to_string(number));
+}
+
 const IncidentCause& selectCause(const std::vector<IncidentCause>& causes, std::uint64_t number)
 {
-    return *std::ranges::max_element(
-        causes, {}, [&](const IncidentCause& cause) { return xxh64(cause.id + ' ' + std::to_string(number)); });
+    return *std::ranges::max_element(causes, {}, [&](const IncidentCause& cause) {
+        return std::pair(cause.firstNumber <= number, rankCause(cause.id, number));
+    });
 }
 
 std::uint64_t findIncidentNumber(const std::vector<IncidentCause>& causes, const std::string& id, std::uint64_t first)
 {
-    auto number = first;
-    for (std::uint64_t tried = 0; tried < Incident::numberMax && selectCause(causes, number).id != id; ++tried)
-        number = number % Incident::numberMax + 1;
+    constexpr std::uint64_t triesMax = 10'000;
+    const auto cause = std::ranges::find(causes, id, &IncidentCause::id);
+    auto number = cause == causes.end() ? first : std::max(first, cause->firstNumber);
+    for (const auto last = number + triesMax; number < last && selectCause(causes, number).id != id;)
+        ++number;
     return number;
 }
 

@@ -1,9 +1,10 @@
 #pragma once
 
 // The incident that a seed selects in a lab with `incidents`. The loader has already turned its cause into the files,
-// setup, hints and solution of the Exercise. What remains here serves the picture and the debrief.
+// setup, hints and solution of the Exercise. What remains here serves the picture, the board and the debrief.
 
 #include "exercise/cluster_view.h"
+#include "exercise/exercise.h"
 
 #include <cstdint>
 #include <string>
@@ -13,31 +14,58 @@ namespace halab::lab {
 
 struct IncidentCause {
     std::string id; ///< The name of its file, without the extension.
-    std::string exercise; ///< The folder name of the exercise that teaches it. May be empty.
+    std::string exercise = {}; ///< The folder name of the exercise that teaches it. May be empty.
+    std::uint64_t firstNumber = 1; ///< Lower numbers never select it, so that they keep their incidents.
+    int level = 1; ///< Its part of the board, from 1.
+    std::string name = {}; ///< The title of its tile once it is solved. Only the IncidentCatalog has it.
+    std::string complaintName = {}; ///< The title of its tile until then. Only the IncidentCatalog has it.
+};
+
+/// All causes of a lab, with their texts in the reader's language.
+struct IncidentCatalog {
+    std::vector<std::string> levels; ///< The titles of the levels. There is at least one.
+    std::vector<IncidentCause> causes;
+};
+
+/// One fault of a cause, with the texts of its debrief.
+struct IncidentFault {
+    std::string title, explanation;
+    std::string proofCommand;
+    std::string proofOutput; ///< A text that `proofCommand` prints only while the fault is there.
+    std::string repairedOutput; ///< A text that it prints only after the lab's repair. May be empty.
+    std::string warningExpression; ///< The PromQL of an alert that would have warned. Empty if no metric shows it.
+    std::string prevention; ///< Replaces an empty `warningExpression` in the debrief.
 };
 
 struct Incident {
-    static constexpr std::uint64_t numberMax = 9999; ///< The limit of the numbers that HA Lab draws. Any seed opens.
+    /// The range of the numbers that HA Lab draws. Any seed opens.
+    static constexpr std::uint64_t drawnNumberMin = 100'000, drawnNumberMax = 899'999;
+
+    /// The choices that are right for one of the questions about the cause.
+    struct Answer {
+        std::string question;
+        std::vector<std::string> choices;
+    };
 
     std::uint64_t number = 0;
-    std::vector<IncidentCause> allCauses;
     IncidentCause cause;
     std::string complaint; ///< Its key in lab.yaml.
-    std::string title, explanation;
-    std::string proofCommand;
-    std::string proofOutput; ///< A text that `proofCommand` prints only while the cause is there.
-    std::string
-        warningExpression; ///< The PromQL of an alert that would have warned. Empty if no metric shows the cause.
-    std::string prevention; ///< Replaces an empty `warningExpression` in the debrief.
+    std::vector<IncidentFault> faults; ///< Never empty.
+    std::vector<Answer> answers;
+    std::vector<std::string> recentChanges; ///< Harmful and harmless ones. Empty unless there are several faults.
+    std::vector<Action> repair; ///< The lab's own.
+    std::vector<NodeSpec> initialNodes; ///< With the files and flags of their first start.
     std::vector<LinkView> plannedLinks; ///< The links of the system without the cause.
 };
 
+/// Returns the rank of a cause for an incident number. The number selects the highest cause that it may select.
+std::uint64_t rankCause(const std::string& id, std::uint64_t number);
+
 /// Returns the cause of the incident with this number. `causes` must not be empty. A new cause takes a share of the
-/// numbers, and all other numbers keep theirs (rendezvous hashing).
+/// numbers from its firstNumber on, and all other numbers keep theirs (rendezvous hashing).
 const IncidentCause& selectCause(const std::vector<IncidentCause>& causes, std::uint64_t number);
 
-/// Returns the first number from `first` on that selects the cause `id`, which must be among `causes`. Wraps around
-/// after Incident::numberMax.
+/// Returns the first number from `first` on that selects the cause `id`, which must be among `causes`.
 std::uint64_t findIncidentNumber(
     const std::vector<IncidentCause>& causes, const std::string& id, std::uint64_t first = 1);
 

@@ -11,6 +11,10 @@ struct ScriptedTrial {
     Step step; ///< The title, anchor and checks of the trial. `solve` holds its actions.
     Duration walReplay{}; ///< Replaces NodeSpec::replay of each Prometheus, unless it is zero.
     std::map<std::string, std::string> clones; ///< Maps each node that only the trial has to the node that it copies.
+    std::vector<std::string> omitted; ///< The nodes, and the machines of nodes, that never run in this trial.
+    /// The actions that give the copy the silences and faults of an incident. If this is set, they run as soon as the
+    /// nodes have started, and the trial does not wait for the lab's `ready` checks.
+    std::optional<std::vector<Action>> state;
 };
 
 } // namespace halab::lab

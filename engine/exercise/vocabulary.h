@@ -48,6 +48,8 @@ inline constexpr char machineUncordoned[] = "machine.uncordoned";
 /// - replicas, ready, serving, updated, pending: pod counts, where serving means actually working
 inline constexpr char statefulSetStatus[] = "statefulset.status";
 inline constexpr char move[] = "move"; ///< A player's command in a challenge. Has the fields of the `fault` event.
+/// A try of an incident begins. Its verdict is about the state of the lab at this event.
+inline constexpr char tryStarted[] = "try.started";
 inline constexpr char drillStarted[] = "drill.started";
 /// Event that reports the progress of a failure drill. Fields: done (number of finished runs), all (total number of
 /// runs).

@@ -76,6 +76,13 @@ public:
                     out.push_back(alerting);
         return out;
     }
+    void forgetAlerts()
+    {
+        for (const RuleGroup* group : m_rules.groups())
+            for (const auto& rule : group->rules())
+                if (auto* alerting = dynamic_cast<AlertingRule*>(rule.get()))
+                    alerting->forgetAlerts();
+    }
 
 private:
     /// `prefix` goes before what is wrong with the configuration file (not its rule files).
@@ -635,6 +642,15 @@ bool injectAlert(Node& node, const std::map<std::string, std::string>& labels, T
     if (server == nullptr || server->notifier().activeUrls().empty())
         return false;
     server->notifier().send({{model::Labels::from({labels.begin(), labels.end()}), {}, startsAt, endsAt, {}, isResolved, 0}});
+    return true;
+}
+
+bool forgetAlerts(Node& node)
+{
+    auto* server = dynamic_cast<PrometheusNode*>(&node);
+    if (server == nullptr)
+        return false;
+    server->forgetAlerts();
     return true;
 }
 

@@ -23,6 +23,9 @@ std::unique_ptr<Node> makeServer(Host& host, Options options);
 /// Alertmanagers that it has discovered. Returns false if there are none, or if `node` is not a server from makeServer().
 bool injectAlert(Node& node, const std::map<std::string, std::string>& labels, Time startsAt, Time endsAt, bool isResolved);
 
+/// Makes the node drop its pending, firing and resolved alerts. Returns false if `node` is not from makeServer().
+bool forgetAlerts(Node& node);
+
 /// Returns the status of the node's alerts without changing it, or std::nullopt if `node` is not from makeServer().
 /// `skew` is the offset of the node's clock.
 std::optional<model::HeldAlerts> heldAlertsOf(const Node& node, Duration skew);

@@ -9,8 +9,7 @@ runtimes: [loopback, simulated]
 seed: 1
 like: {alertmanager: "0.33", prometheus: "3.5"}
 
-# The files have short intervals themselves. `for` outlasts group_interval, and group_wait outlasts the peer timeout.
-# Otherwise a late “resolved” of the previous outage could fail a right repair.
+# The files have short intervals themselves.
 timings:
   classroom: {}
 
@@ -48,7 +47,7 @@ topology:
     prometheus-1: {kind: prometheus, machine: mon-1, environment: {REPLICA: a}, publish: {9090: 9090}}
     prometheus-2: {kind: prometheus, machine: mon-2, environment: {REPLICA: b}, publish: {9090: 9091}}
     shop: {kind: target}
-    pager: {kind: receiver}
+    pager: {kind: receiver, publish: {8080: 5001}}
     chat: {kind: receiver}
     heartbeat: {kind: receiver}
 
@@ -73,54 +72,76 @@ steps:
     anchor: {kind: node.stopped, at: shop, by: solve}
     play:
       title: Repeat the outage
-      do: [{start: shop}, {wait: 10s}] # the complaint's outage follows
+      do: [{start: shop}, {wait: 1500ms}, {try.begin: {}}] # the complaint's outage follows
     solve: [{play: {}}, {run_until: {check: once}}]
     checks:
       - &once
         id: once
         title: The pager rings exactly once
         points: 0
-        notification: &page {receiver: pager, status: firing, match: {instance: "shop:8080"}}
+        notification: &page {receiver: pager, status: firing, about: [shop, sales]}
         count: {min: 1, max: 1, window: [0s, 14s]}
-        fail: &miscount
-          - when:
-              all:
-                - notification: {receiver: pager, status: resolved}
-                - config: {at: any, flag: cluster.peer-timeout, at_least: 3s}
-            say: >-
-              The pager did not ring exactly once. With a peer timeout above group_wait, a late “resolved” of the
-              previous outage can cause that. Choose at most 2s here.
-          - when: {notification: *page}
+        fail:
+          - &repeated
+            when: {notification: *page}
             say: The pager rang more than once.
-          - say: Nobody was paged.
+          - &unpaged
+            say: Nobody was paged.
       - &pair
         id: pair
-        title: Each machine can page without the other
+        title: The repair also holds in a simulated copy
         points: 100
         drill:
-          trials:
-            - title: An outage with only mon-1
-              do: [{kill: prometheus-2}, {kill: alertmanager-2}, {wait: 2s}, {stop: shop}]
-              anchor: {kind: node.stopped, at: shop}
-              checks: &alone
-                - {id: paged, notification: *page, count: {min: 1, max: 1, window: [0s, 20s]}, fail: *miscount}
-                - id: heartbeat
-                  newest: {kind: notification.received, at: heartbeat, is: {status: firing}}
-                  eventually: {within: 20s}
+          trials: # An app that never runs stands for an outage that is older than any range in a rule.
+            - &alone
+              title: An outage of hours, without mon-2
+              without: [shop, mon-2]
+              anchor: {kind: step.started}
+              do:
+                - alert.post: {at: &senders [prometheus-1, prometheus-2], labels: {alertname: DiskFull, team: storage, severity: critical}}
+                - alert.post: {at: *senders, labels: {alertname: ExportLate, team: data, severity: warning}}
+                - alert.post: {at: *senders, labels: {alertname: QueueLong, team: search, severity: warning}}
+              checks:
+                - id: paged
+                  notification: *page
+                  eventually: {within: 25s}
                   fail:
-                    - say: The heartbeat no longer arrives.
+                    - say: This machine did not page, or no longer fires the alert so late in an outage.
+                - {id: single, notification: *page, count: {min: 1, max: 1, window: [0s, 75s]}, fail: [*repeated, *unpaged]}
                 - id: firing
-                  notification: &allClear {receiver: pager, status: resolved, match: {instance: "shop:8080"}}
+                  notification: &allClear {receiver: pager, status: resolved, about: [shop, sales]}
                   never: {until: 75s}
                   fail:
                     - say: The pager said “resolved” while {{shop}} was still down.
-            - title: An outage with only mon-2
-              do: [{kill: prometheus-1}, {kill: alertmanager-1}, {wait: 2s}, {stop: shop}]
-              anchor: {kind: node.stopped, at: shop}
-              checks: *alone
+                - id: heartbeat
+                  notification: {receiver: heartbeat, status: firing}
+                  eventually: {within: 75s} # with the default resend delay, the first one is lost in the start
+                  fail:
+                    - say: The heartbeat no longer arrives.
+                - id: others-paged
+                  notification: {receiver: pager, status: firing, about: DiskFull}
+                  eventually: {within: 25s}
+                  fail:
+                    - say: The critical alerts of other teams do not reach the pager.
+                - id: others-asleep
+                  notification: {receiver: pager, about: [ExportLate, QueueLong]}
+                  never: {until: 25s}
+                  fail:
+                    - say: A mere warning of another team rings the pager.
+                - id: others-warned
+                  all:
+                    - notification: {receiver: chat, status: firing, about: ExportLate}
+                    - notification: {receiver: chat, status: firing, about: QueueLong}
+                  eventually: {within: 25s}
+                  fail:
+                    - say: The warnings of other teams do not reach the chat.
+            - <<: *alone
+              title: An outage of hours, without mon-1
+              without: [shop, mon-1]
 
 incidents:
   hint_cost: 5
+  levels: [First week, On the rota, "Bad night: two faults at once"]
   names:
     - [shop, ShopDown, sales]
     - [checkout, CheckoutDown, payments]
@@ -134,10 +155,106 @@ incidents:
     - ["127.0.0.1:9090", "127.0.0.1:9091"]
     - ["127.0.0.1:9093", "127.0.0.1:9094"]
 
+  questions:
+    - id: where
+      title: The place of the cause
+      points: 0
+      headless: skip
+      answer:
+        id: where
+        ask: The repair works. Where was the cause? Only your first answer counts.
+        choices: &places
+          rule: An alerting rule, or its loading
+          scrape: A scrape job
+          labels: External labels or alert relabeling
+          sending: The Alertmanagers that Prometheus sends to
+          route: A route, its timers or an inhibition rule
+          receiver: A receiver
+          cluster: The cluster flags
+          silence: A silence
+          network: A firewall
+          process: A process that did not run
+        one_of: &anyPlace [rule, scrape, labels, sending, route, receiver, cluster, silence, network, process]
+    - id: second
+      title: The place of the other fault
+      points: 0
+      headless: skip
+      answer: {id: second, ask: "And where was the other fault?", choices: *places, one_of: *anyPlace}
+    - id: machine
+      title: The machine with the cause
+      points: 0
+      headless: skip
+      answer:
+        id: machine
+        ask: And on which machine?
+        choices: {mon-1: Only on mon-1, mon-2: Only on mon-2, both: "On both, or between them"}
+        one_of: [mon-1, mon-2, both]
+
+  variants:
+    balancer:
+      nodes:
+        balancer: {kind: balancer, machine: mon-1, args: {target: ["alertmanager-1:9093", "alertmanager-2:9093"]}}
+    gateway:
+      nodes:
+        gateway: {kind: receiver, args: {answer.status: 401}}
+    trio:
+      nodes:
+        alertmanager-3:
+          kind: alertmanager
+          machine: mon-3
+          args: {cluster.peer-name: alertmanager-3, cluster.peer: ["alertmanager-1:9094", "alertmanager-2:9094"]}
+      edits:
+        - at: *senders
+          file: prometheus.yml
+          replace: "\n\nscrape_configs:"
+          with: "\n            - alertmanager-3:9093\n\nscrape_configs:"
+    two-alerts:
+      edits:
+        - at: *senders
+          file: apps.yml
+          replace: "      - alert: SlowScrapes"
+          with: |2-
+                  - alert: MetricsMissing
+                    expr: up{job="shop"} unless on(instance) http_requests_total
+                    labels:
+                      severity: warning
+                      team: sales
+
+                  - alert: SlowScrapes
+        - at: [alertmanager-1, alertmanager-2]
+          file: alertmanager.yml
+          replace: "    equal: [site]"
+          with: |2-
+                equal: [site]
+              - source_matchers: [severity="critical", team=~".+"]
+                target_matchers: [severity="warning"]
+                equal: [team]
+    unsteady:
+      edits: [{at: *senders, file: apps.yml, replace: "for: 4s", with: "for: 4s\n        keep_firing_for: 8s"}]
+
+  # In a try, an outage lasts until the pages are counted. Otherwise a peer that waits long would page after it.
   complaints:
     missing:
-      outage: &plainOutage [{stop: shop}, {wait: 15s}, {start: shop}]
+      name: Nobody was paged
+      outage: &plainOutage [{stop: shop}, {wait: 15s}, &counted {run_until: {check: once}}, {start: shop}]
+    missing-in-maintenance:
+      name: Nobody was paged
+      text: >-
+        At that time, all programs on {{mon-1}} were stopped for an upgrade. The pair should have coped with that.
+        Find the cause in the files, flags, servers or links, and repair it. To watch the outage, or to test your
+        repair, {{do play incident}}. Times are shortened: a page is due within 14 s.
+      outage:
+        - stop: balancer
+        - stop: prometheus-1
+        - stop: alertmanager-1
+        - stop: shop
+        - wait: 15s
+        - start: shop
+        - start: alertmanager-1
+        - start: prometheus-1
+        - start: balancer
     missing-in-upgrade:
+      name: Nobody was paged
       text: >-
         At that time, both servers on {{mon-1}} were stopped for an upgrade. The pair should have coped with that.
         Find the cause in the files, flags, servers or links, and repair it. To watch the outage, or to test your
@@ -151,13 +268,27 @@ incidents:
         - start: alertmanager-1
         - start: prometheus-1
     twice:
+      name: Paged twice
       title: “{{shop}} failed once, and we were paged twice.”
       text: >-
         The team {{sales}} wants one page for one outage. Find the cause in the files, flags, servers or links, and
         repair it. To watch the outage, or to test your repair, {{do play incident}}. Times are shortened: a page is
         due within 14 s.
       outage: *plainOutage
+    resolved-flapping:
+      name: Paged twice
+      title: “The pager rang, said resolved, and rang again.”
+      text: >-
+        In the middle of the outage, {{shop}} answered for 3 s. The team {{sales}} wants one page all the same. Find
+        the cause in the files, flags, servers or links, and repair it. To watch the outage, or to test your repair,
+        {{do play incident}}. Times are shortened: a page is due within 14 s.
+      outage: [{stop: shop}, {wait: 10s}, {start: shop}, {wait: 3s}, {stop: shop}, {wait: 12s}, {start: shop}]
+      checks:
+        - <<: *once
+          count: {min: 1, max: 1, window: [0s, 24s]}
+        - *pair
     resolved: &resolved
+      name: Resolved too early
       title: “The pager said resolved, but {{shop}} was still down.”
       text: >-
         The team {{sales}} believed it, and went back to sleep. Find the cause in the files, flags, servers or links,
@@ -184,6 +315,7 @@ incidents:
         {{do play incident}}. Times are shortened: a page is due within 14 s.
       outage: [{stop: shop}, {wait: 9s}, {stop: prometheus-1}, {wait: 16s}, {start: shop}, {start: prometheus-1}]
     silenced:
+      name: Paged in a silence
       title: “We had silenced {{shop}}, and were paged anyway.”
       text: >-
         Before a deployment, the team {{sales}} silences its alert for 12 s on {{alertmanager-1}}. It wants a page
@@ -195,6 +327,7 @@ incidents:
             {at: alertmanager-1, match: {alertname: ShopDown, env: production}, for: 12s, comment: deploying shop}
         - stop: shop
         - wait: 20s
+        - *counted
         - start: shop
       checks:
         - id: quiet
@@ -209,46 +342,61 @@ incidents:
         - *pair
 
   stages:
+    servers:
+      here: Look at the servers themselves. Is each of them at work?
     rule:
-      clear: The rules are not the cause. The alert fires as it should.
-      here: Look at the rules. Does each Prometheus fire the right alert, as long as the outage lasts?
+      here: Start at Prometheus. Does each server fire the right alert, as long as the outage lasts?
       prevention: No metric shows this before an outage. A test for `promtool test rules` does.
     sending:
-      clear: Sending is not the cause. The Alertmanagers get the right alert.
       here: Look at the sending. Does each Alertmanager get the same alert from both Prometheus servers?
       prevention: No metric names this fault. A regular test alert with the labels of a real page shows it.
     routing:
-      clear: Routing is not the cause. Routes, groups and inhibition rules are right.
       here: Look at the routing. Which routes take the alert, with which settings, and does anything mute it?
+      prevention: A regular test alert with the labels of a real page would have shown it.
     delivery:
       here: >-
         Look at the delivery. Do the Alertmanagers work as one cluster, and how do their requests to the pager end?
 
   oddities:
     prometheus:
-      - edits: [{at: prometheus-1, file: prometheus.yml, replace: "scrape_interval: 10s", with: "scrape_interval: 12s"}]
-      - edits:
+      - change: Scraping of the servers was made less frequent.
+        edits: [{at: prometheus-1, file: prometheus.yml, replace: "scrape_interval: 10s", with: "scrape_interval: 12s"}]
+      - change: A scrape job for the wiki was added.
+        edits:
           - at: prometheus-1
             file: prometheus.yml
             replace: "  - job_name: monitoring"
             with: "  - job_name: wiki\n    scrape_interval: 15s\n    static_configs:\n      - targets: [\"shop:9100\"]\n\n  - job_name: monitoring"
-      - edits: [{at: prometheus-1, file: prometheus.yml, replace: "- heartbeat.yml", with: "- heartbeat.yml\n  - teams/*.yml"}]
+      - change: Prometheus was prepared for rule files of the teams.
+        edits: [{at: prometheus-1, file: prometheus.yml, replace: "- heartbeat.yml", with: "- heartbeat.yml\n  - teams/*.yml"}]
     rules:
-      - edits: [{at: prometheus-1, file: apps.yml, replace: "> 0.8", with: "> 0.9"}]
-      - edits: [{at: prometheus-1, file: apps.yml, replace: does not answer, with: is unreachable}]
-      - edits: [{at: prometheus-1, file: apps.yml, replace: "for: 10m", with: "for: 1h"}]
+      - change: The threshold for slow scrapes was raised.
+        edits: [{at: prometheus-1, file: apps.yml, replace: "> 0.8", with: "> 0.9"}]
+      - change: The summary of an alert was reworded.
+        edits: [{at: prometheus-1, file: apps.yml, replace: does not answer, with: is unreachable}]
+      - change: A noisy warning got a longer waiting time.
+        edits: [{at: prometheus-1, file: apps.yml, replace: "for: 10m", with: "for: 1h"}]
     alertmanager:
-      - edits: [{at: alertmanager-1, file: alertmanager.yml, replace: "route:", with: "global:\n  resolve_timeout: 5s\n\nroute:"}]
-      - edits: [{at: alertmanager-1, file: alertmanager.yml, replace: "receivers:", with: "receivers:\n  - name: old-pager"}]
-      - edits: [{at: alertmanager-1, file: alertmanager.yml, replace: "chat:8080/", with: "chat:8080/\n        max_alerts: 1"}]
+      - change: A global timeout was set in Alertmanager.
+        edits: [{at: alertmanager-1, file: alertmanager.yml, replace: "route:", with: "global:\n  resolve_timeout: 5s\n\nroute:"}]
+      - change: A former receiver was restored.
+        edits: [{at: alertmanager-1, file: alertmanager.yml, replace: "receivers:", with: "receivers:\n  - name: old-pager"}]
+      - change: Messages to the chat were shortened.
+        edits: [{at: alertmanager-1, file: alertmanager.yml, replace: "chat:8080/", with: "chat:8080/\n        max_alerts: 1"}]
     flags:
-      - edits: [{at: alertmanager-1, args: {data.retention: 48h}}]
-      - edits: [{at: alertmanager-1, args: {cluster.pushpull-interval: 45s}}]
-      - edits: [{at: prometheus-1, args: {alertmanager.notification-queue-capacity: 500}}]
+      - change: Alertmanager keeps its data for a shorter time.
+        edits: [{at: alertmanager-1, args: {data.retention: 48h}}]
+      - change: The peers exchange their whole state more often.
+        edits: [{at: alertmanager-1, args: {cluster.pushpull-interval: 45s}}]
+      - change: A queue of Prometheus was made smaller.
+        edits: [{at: prometheus-1, args: {alertmanager.notification-queue-capacity: 500}}]
     silences:
-      - setup:
+      - change: An alert was silenced during a rebuild.
+        setup:
           - silence.create: {at: alertmanager-1, matchers: '{alertname="ShopDown", env="staging"}', for: 72h, comment: rebuilding}
-      - setup:
+      - change: An old machine was silenced.
+        setup:
           - silence.create: {at: alertmanager-1, matchers: '{instance=~"shop"}', for: 72h, comment: old machine}
-      - setup:
+      - change: Noisy warnings were silenced.
+        setup:
           - silence.create: {at: alertmanager-1, matchers: '{team="sales", severity="warning"}', for: 72h, comment: too noisy}

@@ -12658,10 +12658,6 @@ hochverfügbar</translation>
         <translation>Trotzdem exportieren</translation>
     </message>
     <message>
-        <source>Look with `!amtool`, `!promtool`, `!curl`, `log NODE` and `show NODE`. `| grep` and `| less` work. `solve` gives up.</source>
-        <translation>Sieh nach mit `!amtool`, `!promtool`, `!curl`, `log NODE` und `show NODE`. `| grep` und `| less` funktionieren. `solve` gibt auf.</translation>
-    </message>
-    <message>
         <source>What happened</source>
         <translation>Was passiert ist</translation>
     </message>
@@ -12879,10 +12875,6 @@ hochverfügbar</translation>
     <message>
         <source>This is the plan of the system. It does not show what works.</source>
         <translation>Das ist der Plan des Systems. Er zeigt nicht, was funktioniert.</translation>
-    </message>
-    <message>
-        <source>The lab repeats the outage, after a few quiet seconds.</source>
-        <translation>Das Lab wiederholt den Ausfall nach ein paar ruhigen Sekunden.</translation>
     </message>
     <message>
         <source>Replay the incident</source>
@@ -14158,6 +14150,158 @@ hochverfügbar</translation>
     <message>
         <source>In a clone of its sources, run `./run.sh` instead.</source>
         <translation>In einem Klon der Quellen starte stattdessen `./run.sh`.</translation>
+    </message>
+    <message>
+        <source>Look with `!amtool`, `!promtool`, `!curl`, `log NODE` and `show NODE`. `| grep` and `| less` work. `solve` gives up. `board` lists all incidents.</source>
+        <translation>Sieh nach mit `!amtool`, `!promtool`, `!curl`, `log NODE` und `show NODE`. `| grep` und `| less` funktionieren. `solve` gibt auf. `board` listet alle Vorfälle auf.</translation>
+    </message>
+    <message>
+        <source>Type the number of a tile, from 1 to %1. `board` lists them.</source>
+        <translation>Tippe die Nummer einer Kachel, von 1 bis %1. `board` listet sie auf.</translation>
+    </message>
+    <message>
+        <source>This leaves the current incident unsolved.</source>
+        <translation>Der laufende Vorfall bleibt dann ungelöst.</translation>
+    </message>
+    <message>
+        <source>The servers keep running, so you can try the proof with `!`. `replay` shows what happened, and `board` your results.</source>
+        <translation>Die Server laufen weiter, also kannst du den Beweis mit `!` ausprobieren. `replay` zeigt, was geschah, und `board` deine Ergebnisse.</translation>
+    </message>
+    <message>
+        <source>`take` opens the next incident, and `quit` leaves.</source>
+        <translation>`take` öffnet den nächsten Vorfall, und `quit` beendet.</translation>
+    </message>
+    <message>
+        <source>An open tile shows only the complaint. `take NUMBER` opens it.</source>
+        <translation>Eine offene Kachel zeigt nur die Beschwerde. `take NUMBER` öffnet sie.</translation>
+    </message>
+    <message>
+        <source>PAGER  %1: %2</source>
+        <comment>an alert, and its state</comment>
+        <translation>PAGER  %1: %2</translation>
+    </message>
+    <message>
+        <source>no hint</source>
+        <translation>ohne Tipp</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n hint|%n hints</source>
+        <translation>
+            <numerusform>%n Tipp</numerusform>
+            <numerusform>%n Tipps</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 min, %2</source>
+        <comment>a time, and a number of hints</comment>
+        <translation>%1 min, %2</translation>
+    </message>
+    <message>
+        <source>%1 of %2 solved</source>
+        <comment>incidents</comment>
+        <translation>%1 von %2 gelöst</translation>
+    </message>
+    <message>
+        <source>The same outage, on freshly started servers</source>
+        <translation>Derselbe Ausfall, auf frisch gestarteten Servern</translation>
+    </message>
+    <message>
+        <source>The lab repeats the outage. A change ends the try.</source>
+        <translation>Das Lab wiederholt den Ausfall. Eine Änderung beendet den Versuch.</translation>
+    </message>
+    <message>
+        <source>You named it: **%1**.</source>
+        <translation>Du hast sie benannt: **%1**.</translation>
+    </message>
+    <message>
+        <source>You said: %1. The cause was: **%2**. Its tile stays open.</source>
+        <translation>Deine Antwort: %1. Die Ursache war: **%2**. Ihre Kachel bleibt offen.</translation>
+    </message>
+    <message>
+        <source>expire the silence</source>
+        <translation>die Silence beenden</translation>
+    </message>
+    <message>
+        <source>After our repair, it shows `%1`.</source>
+        <translation>Nach unserer Reparatur zeigt er `%1`.</translation>
+    </message>
+    <message>
+        <source>Solved: %1</source>
+        <translation>Gelöst: %1</translation>
+    </message>
+    <message>
+        <source>Repaired, but not named: %1</source>
+        <translation>Repariert, aber nicht benannt: %1</translation>
+    </message>
+    <message>
+        <source>The cause: %1</source>
+        <translation>Die Ursache: %1</translation>
+    </message>
+    <message>
+        <source>Before</source>
+        <translation>Vorher</translation>
+    </message>
+    <message>
+        <source>After your repair</source>
+        <translation>Nach deiner Reparatur</translation>
+    </message>
+    <message>
+        <source>Your repair, which is also ours</source>
+        <translation>Deine Reparatur, die auch unsere ist</translation>
+    </message>
+    <message>
+        <source>Your repair</source>
+        <translation>Deine Reparatur</translation>
+    </message>
+    <message>
+        <source>Our repair</source>
+        <translation>Unsere Reparatur</translation>
+    </message>
+    <message>
+        <source>It said “resolved” at %1.</source>
+        <translation>Um %1 meldete er „resolved“.</translation>
+    </message>
+    <message>
+        <source>In the time of the logs, %1 failed at %2 and was back at %3.</source>
+        <translation>In der Zeit der Logs fiel %1 um %2 aus und war um %3 zurück.</translation>
+    </message>
+    <message>
+        <source>The pager rang at %1.</source>
+        <translation>Der Pager klingelte um %1.</translation>
+    </message>
+    <message>
+        <source>More than one thing is wrong. These changes were made recently:</source>
+        <translation>Mehr als eine Sache stimmt nicht. Das wurde zuletzt geändert:</translation>
+    </message>
+    <message>
+        <source>A change has ended this try, so it does not count. %1 to test the new state.</source>
+        <comment>%1 is an instruction</comment>
+        <translation>Eine Änderung hat diesen Versuch beendet, also zählt er nicht. %1, um den neuen Zustand zu prüfen.</translation>
+    </message>
+    <message>
+        <source>the try begins</source>
+        <translation>der Versuch beginnt</translation>
+    </message>
+    <message>
+        <source>no page</source>
+        <comment>on a pager</comment>
+        <translation>kein Alarm</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n page|%n pages</source>
+        <comment>on a pager</comment>
+        <translation>
+            <numerusform>%n Alarm</numerusform>
+            <numerusform>%n Alarme</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>resolved, after %1</source>
+        <translation>resolved, nach %1</translation>
+    </message>
+    <message>
+        <source>firing, after %1</source>
+        <translation>firing, nach %1</translation>
     </message>
 </context>
 <context>
@@ -15517,6 +15661,10 @@ HA Lab hat keine Schrift, die sie drucken kann. Ein Bericht als Webseite behält
     <message>
         <source>−%1  hints</source>
         <translation>−%1  Tipps</translation>
+    </message>
+    <message>
+        <source>−%1  the cause was not named</source>
+        <translation>−%1  die Ursache wurde nicht benannt</translation>
     </message>
 </context>
 <context>
@@ -19545,10 +19693,6 @@ Zieh dann vom Punkt an einem Prometheus zu einem Alertmanager.</translation>
         <source>What to remember</source>
         <translation>Zum Merken</translation>
     </message>
-    <message>
-        <source>REPLAY</source>
-        <translation>WIEDERHOLUNG</translation>
-    </message>
 </context>
 <context>
     <name>halab::app::FirePanel</name>
@@ -20098,6 +20242,14 @@ Zieh dann vom Punkt an einem Prometheus zu einem Alertmanager.</translation>
     <message>
         <source>Cancel</source>
         <translation>Abbrechen</translation>
+    </message>
+    <message>
+        <source>From the board</source>
+        <translation>Von der Tafel</translation>
+    </message>
+    <message>
+        <source>Back to the servers</source>
+        <translation>Zurück zu den Servern</translation>
     </message>
 </context>
 <context>
@@ -23301,6 +23453,10 @@ Firing: Alarme, die in Prometheus gerade firing sind.</translation>
         <source>has not opened the exercise: %1</source>
         <translation>hat die Übung nicht geöffnet: %1</translation>
     </message>
+    <message>
+        <source>THE CAUSE, WHICH ONLY YOU SEE</source>
+        <translation>DIE URSACHE, DIE NUR DU SIEHST</translation>
+    </message>
 </context>
 <context>
     <name>halab::app::SeatTable</name>
@@ -25131,6 +25287,105 @@ Klicke, um die Verbindung zu trennen, wiederherzustellen oder zu verlangsamen</t
     <message>
         <source>The cluster starts again. You lose the changes that you have not saved.</source>
         <translation>Der Cluster startet neu. Deine ungespeicherten Änderungen gehen verloren.</translation>
+    </message>
+</context>
+<context>
+    <name>halab::app::IncidentBoardPage</name>
+    <message>
+        <source>Next incident</source>
+        <translation>Nächster Vorfall</translation>
+    </message>
+    <message>
+        <source>Back</source>
+        <translation>Zurück</translation>
+    </message>
+    <message>
+        <source>Light or dark</source>
+        <translation>Hell oder dunkel</translation>
+    </message>
+</context>
+<context>
+    <name>halab::app::IncidentBoardView</name>
+    <message>
+        <source>An open tile shows only the complaint. To solve it, repair its cause and name it.</source>
+        <translation>Eine offene Kachel zeigt nur die Beschwerde. Um sie zu lösen, behebe ihre Ursache und benenne sie.</translation>
+    </message>
+</context>
+<context>
+    <name>halab::app::IncidentDebriefView</name>
+    <message>
+        <source>Before</source>
+        <translation>Vorher</translation>
+    </message>
+    <message>
+        <source>After your repair</source>
+        <translation>Nach deiner Reparatur</translation>
+    </message>
+    <message>
+        <source>OUR REPAIR</source>
+        <translation>UNSERE REPARATUR</translation>
+    </message>
+    <message>
+        <source>YOUR REPAIR, WHICH IS ALSO OURS</source>
+        <translation>DEINE REPARATUR, DIE AUCH UNSERE IST</translation>
+    </message>
+    <message>
+        <source>YOUR REPAIR</source>
+        <translation>DEINE REPARATUR</translation>
+    </message>
+    <message>
+        <source>Show our repair</source>
+        <translation>Unsere Reparatur zeigen</translation>
+    </message>
+    <message>
+        <source>How to prove it</source>
+        <translation>So beweist du es</translation>
+    </message>
+    <message>
+        <source>A lab with real sockets answers this command:</source>
+        <translation>Ein Lab mit echten Sockets beantwortet diesen Befehl:</translation>
+    </message>
+    <message>
+        <source>It prints `%1` only while the cause is there.</source>
+        <translation>Der Befehl gibt `%1` nur aus, solange die Ursache besteht.</translation>
+    </message>
+    <message>
+        <source>With the cause, it prints `%1`. After our repair, it prints `%2`.</source>
+        <translation>Mit der Ursache gibt der Befehl `%1` aus, nach unserer Reparatur `%2`.</translation>
+    </message>
+</context>
+<context>
+    <name>halab::app::IncidentFooter</name>
+    <message>
+        <source>Next incident</source>
+        <translation>Nächster Vorfall</translation>
+    </message>
+    <message>
+        <source>Watch what happened</source>
+        <translation>Ablauf ansehen</translation>
+    </message>
+    <message>
+        <source>The pager during the outage</source>
+        <translation>Der Pager während des Ausfalls</translation>
+    </message>
+    <message>
+        <source>The outage is about to begin</source>
+        <translation>Der Ausfall beginnt gleich</translation>
+    </message>
+    <message>
+        <source>The pager during your try</source>
+        <translation>Der Pager während deines Versuchs</translation>
+    </message>
+    <message>
+        <source>Outage: %1 s</source>
+        <translation>Ausfall: %1 s</translation>
+    </message>
+</context>
+<context>
+    <name>halab::app::PagerCard</name>
+    <message>
+        <source>Pager</source>
+        <translation>Pager</translation>
     </message>
 </context>
 </TS>

@@ -511,6 +511,21 @@
             <numerusform>%n typical failures were simulated. The full drill tries more.</numerusform>
         </translation>
     </message>
+    <message numerus="yes">
+        <source>%n hint|%n hints</source>
+        <translation>
+            <numerusform>%n hint</numerusform>
+            <numerusform>%n hints</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n page|%n pages</source>
+        <comment>on a pager</comment>
+        <translation>
+            <numerusform>%n page</numerusform>
+            <numerusform>%n pages</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>halab::app::Announcer</name>

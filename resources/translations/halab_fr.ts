@@ -12658,10 +12658,6 @@ en haute disponibilité</translation>
         <translation>Exporter quand même</translation>
     </message>
     <message>
-        <source>Look with `!amtool`, `!promtool`, `!curl`, `log NODE` and `show NODE`. `| grep` and `| less` work. `solve` gives up.</source>
-        <translation>Cherchez avec `!amtool`, `!promtool`, `!curl`, `log NODE` et `show NODE`. `| grep` et `| less` fonctionnent. `solve` abandonne.</translation>
-    </message>
-    <message>
         <source>What happened</source>
         <translation>Ce qui s&apos;est passé</translation>
     </message>
@@ -12879,10 +12875,6 @@ en haute disponibilité</translation>
     <message>
         <source>This is the plan of the system. It does not show what works.</source>
         <translation>Voici le plan du système. Il ne montre pas ce qui fonctionne.</translation>
-    </message>
-    <message>
-        <source>The lab repeats the outage, after a few quiet seconds.</source>
-        <translation>Le lab répète la panne, après quelques secondes de calme.</translation>
     </message>
     <message>
         <source>Replay the incident</source>
@@ -14158,6 +14150,158 @@ en haute disponibilité</translation>
     <message>
         <source>In a clone of its sources, run `./run.sh` instead.</source>
         <translation>Dans un clone de ses sources, lancez plutôt `./run.sh`.</translation>
+    </message>
+    <message>
+        <source>Look with `!amtool`, `!promtool`, `!curl`, `log NODE` and `show NODE`. `| grep` and `| less` work. `solve` gives up. `board` lists all incidents.</source>
+        <translation>Cherchez avec `!amtool`, `!promtool`, `!curl`, `log NODE` et `show NODE`. `| grep` et `| less` fonctionnent. `solve` abandonne. `board` énumère tous les incidents.</translation>
+    </message>
+    <message>
+        <source>Type the number of a tile, from 1 to %1. `board` lists them.</source>
+        <translation>Tapez le numéro d’une case, de 1 à %1. `board` les énumère.</translation>
+    </message>
+    <message>
+        <source>This leaves the current incident unsolved.</source>
+        <translation>L’incident en cours restera non résolu.</translation>
+    </message>
+    <message>
+        <source>The servers keep running, so you can try the proof with `!`. `replay` shows what happened, and `board` your results.</source>
+        <translation>Les serveurs tournent encore : vous pouvez essayer la preuve avec `!`. `replay` montre ce qui s’est passé, et `board` vos résultats.</translation>
+    </message>
+    <message>
+        <source>`take` opens the next incident, and `quit` leaves.</source>
+        <translation>`take` ouvre l’incident suivant, et `quit` quitte.</translation>
+    </message>
+    <message>
+        <source>An open tile shows only the complaint. `take NUMBER` opens it.</source>
+        <translation>Une case non résolue ne montre que la plainte. `take NUMBER` l’ouvre.</translation>
+    </message>
+    <message>
+        <source>PAGER  %1: %2</source>
+        <comment>an alert, and its state</comment>
+        <translation>PAGER  %1 : %2</translation>
+    </message>
+    <message>
+        <source>no hint</source>
+        <translation>sans indice</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n hint|%n hints</source>
+        <translation>
+            <numerusform>%n indice</numerusform>
+            <numerusform>%n indices</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 min, %2</source>
+        <comment>a time, and a number of hints</comment>
+        <translation>%1 min, %2</translation>
+    </message>
+    <message>
+        <source>%1 of %2 solved</source>
+        <comment>incidents</comment>
+        <translation>%1 sur %2 résolus</translation>
+    </message>
+    <message>
+        <source>The same outage, on freshly started servers</source>
+        <translation>La même panne, sur des serveurs tout juste démarrés</translation>
+    </message>
+    <message>
+        <source>The lab repeats the outage. A change ends the try.</source>
+        <translation>Le lab répète la panne. Une modification met fin à l’essai.</translation>
+    </message>
+    <message>
+        <source>You named it: **%1**.</source>
+        <translation>Vous l’avez nommée : **%1**.</translation>
+    </message>
+    <message>
+        <source>You said: %1. The cause was: **%2**. Its tile stays open.</source>
+        <translation>Votre réponse : %1. La cause était : **%2**. Sa case reste non résolue.</translation>
+    </message>
+    <message>
+        <source>expire the silence</source>
+        <translation>faire expirer le silence</translation>
+    </message>
+    <message>
+        <source>After our repair, it shows `%1`.</source>
+        <translation>Après notre réparation, elle affiche `%1`.</translation>
+    </message>
+    <message>
+        <source>Solved: %1</source>
+        <translation>Résolu : %1</translation>
+    </message>
+    <message>
+        <source>Repaired, but not named: %1</source>
+        <translation>Réparé, mais pas nommé : %1</translation>
+    </message>
+    <message>
+        <source>The cause: %1</source>
+        <translation>La cause : %1</translation>
+    </message>
+    <message>
+        <source>Before</source>
+        <translation>Avant</translation>
+    </message>
+    <message>
+        <source>After your repair</source>
+        <translation>Après réparation</translation>
+    </message>
+    <message>
+        <source>Your repair, which is also ours</source>
+        <translation>Votre réparation, qui est aussi la nôtre</translation>
+    </message>
+    <message>
+        <source>Your repair</source>
+        <translation>Votre réparation</translation>
+    </message>
+    <message>
+        <source>Our repair</source>
+        <translation>Notre réparation</translation>
+    </message>
+    <message>
+        <source>It said “resolved” at %1.</source>
+        <translation>Il a annoncé « resolved » à %1.</translation>
+    </message>
+    <message>
+        <source>In the time of the logs, %1 failed at %2 and was back at %3.</source>
+        <translation>À l’heure des journaux, %1 est tombé à %2 et est revenu à %3.</translation>
+    </message>
+    <message>
+        <source>The pager rang at %1.</source>
+        <translation>Le pager a sonné à %1.</translation>
+    </message>
+    <message>
+        <source>More than one thing is wrong. These changes were made recently:</source>
+        <translation>Il y a plus d’un défaut. Ces modifications sont récentes :</translation>
+    </message>
+    <message>
+        <source>A change has ended this try, so it does not count. %1 to test the new state.</source>
+        <comment>%1 is an instruction</comment>
+        <translation>Une modification a mis fin à cet essai, qui ne compte donc pas. %1 pour tester le nouvel état.</translation>
+    </message>
+    <message>
+        <source>the try begins</source>
+        <translation>l’essai commence</translation>
+    </message>
+    <message>
+        <source>no page</source>
+        <comment>on a pager</comment>
+        <translation>aucun appel</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n page|%n pages</source>
+        <comment>on a pager</comment>
+        <translation>
+            <numerusform>%n appel</numerusform>
+            <numerusform>%n appels</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>resolved, after %1</source>
+        <translation>resolved, après %1</translation>
+    </message>
+    <message>
+        <source>firing, after %1</source>
+        <translation>firing, après %1</translation>
     </message>
 </context>
 <context>
@@ -15517,6 +15661,10 @@ HA Lab n&apos;a pas de police capable de les imprimer. Un rapport sous forme de 
     <message>
         <source>−%1  hints</source>
         <translation>−%1  indices</translation>
+    </message>
+    <message>
+        <source>−%1  the cause was not named</source>
+        <translation>−%1  la cause n’a pas été nommée</translation>
     </message>
 </context>
 <context>
@@ -19545,10 +19693,6 @@ Tirez ensuite du point d’un Prometheus vers un Alertmanager.</translation>
         <source>What to remember</source>
         <translation>À retenir</translation>
     </message>
-    <message>
-        <source>REPLAY</source>
-        <translation>REDIFFUSION</translation>
-    </message>
 </context>
 <context>
     <name>halab::app::FirePanel</name>
@@ -20098,6 +20242,14 @@ Tirez ensuite du point d’un Prometheus vers un Alertmanager.</translation>
     <message>
         <source>Cancel</source>
         <translation>Annuler</translation>
+    </message>
+    <message>
+        <source>From the board</source>
+        <translation>Depuis le tableau</translation>
+    </message>
+    <message>
+        <source>Back to the servers</source>
+        <translation>Retour aux serveurs</translation>
     </message>
 </context>
 <context>
@@ -23301,6 +23453,10 @@ Firing : alertes actuellement firing dans Prometheus.</translation>
         <source>has not opened the exercise: %1</source>
         <translation>n’a pas ouvert l’exercice : %1</translation>
     </message>
+    <message>
+        <source>THE CAUSE, WHICH ONLY YOU SEE</source>
+        <translation>LA CAUSE, QUE LES ÉLÈVES NE VOIENT PAS</translation>
+    </message>
 </context>
 <context>
     <name>halab::app::SeatTable</name>
@@ -25131,6 +25287,105 @@ Cliquez pour couper, rétablir ou ralentir le lien</translation>
     <message>
         <source>The cluster starts again. You lose the changes that you have not saved.</source>
         <translation>Le cluster redémarre. Vous perdez les modifications non enregistrées.</translation>
+    </message>
+</context>
+<context>
+    <name>halab::app::IncidentBoardPage</name>
+    <message>
+        <source>Next incident</source>
+        <translation>Incident suivant</translation>
+    </message>
+    <message>
+        <source>Back</source>
+        <translation>Retour</translation>
+    </message>
+    <message>
+        <source>Light or dark</source>
+        <translation>Clair ou sombre</translation>
+    </message>
+</context>
+<context>
+    <name>halab::app::IncidentBoardView</name>
+    <message>
+        <source>An open tile shows only the complaint. To solve it, repair its cause and name it.</source>
+        <translation>Une case non résolue ne montre que la plainte. Pour la résoudre, réparez sa cause et nommez-la.</translation>
+    </message>
+</context>
+<context>
+    <name>halab::app::IncidentDebriefView</name>
+    <message>
+        <source>Before</source>
+        <translation>Avant</translation>
+    </message>
+    <message>
+        <source>After your repair</source>
+        <translation>Après réparation</translation>
+    </message>
+    <message>
+        <source>OUR REPAIR</source>
+        <translation>NOTRE RÉPARATION</translation>
+    </message>
+    <message>
+        <source>YOUR REPAIR, WHICH IS ALSO OURS</source>
+        <translation>VOTRE RÉPARATION, QUI EST AUSSI LA NÔTRE</translation>
+    </message>
+    <message>
+        <source>YOUR REPAIR</source>
+        <translation>VOTRE RÉPARATION</translation>
+    </message>
+    <message>
+        <source>Show our repair</source>
+        <translation>Voir notre réparation</translation>
+    </message>
+    <message>
+        <source>How to prove it</source>
+        <translation>Comment le prouver</translation>
+    </message>
+    <message>
+        <source>A lab with real sockets answers this command:</source>
+        <translation>Un lab avec de vrais sockets répond à cette commande :</translation>
+    </message>
+    <message>
+        <source>It prints `%1` only while the cause is there.</source>
+        <translation>La commande n’affiche `%1` que tant que la cause est là.</translation>
+    </message>
+    <message>
+        <source>With the cause, it prints `%1`. After our repair, it prints `%2`.</source>
+        <translation>Avec la cause, la commande affiche `%1`. Après notre réparation, elle affiche `%2`.</translation>
+    </message>
+</context>
+<context>
+    <name>halab::app::IncidentFooter</name>
+    <message>
+        <source>Next incident</source>
+        <translation>Incident suivant</translation>
+    </message>
+    <message>
+        <source>Watch what happened</source>
+        <translation>Revoir l’incident</translation>
+    </message>
+    <message>
+        <source>The pager during the outage</source>
+        <translation>Le pager pendant la panne</translation>
+    </message>
+    <message>
+        <source>The outage is about to begin</source>
+        <translation>La panne va commencer</translation>
+    </message>
+    <message>
+        <source>The pager during your try</source>
+        <translation>Le pager pendant votre essai</translation>
+    </message>
+    <message>
+        <source>Outage: %1 s</source>
+        <translation>Panne : %1 s</translation>
+    </message>
+</context>
+<context>
+    <name>halab::app::PagerCard</name>
+    <message>
+        <source>Pager</source>
+        <translation>Pager</translation>
     </message>
 </context>
 </TS>

@@ -4,6 +4,7 @@
 
 #include "exercise/incident.h"
 #include "host/vocabulary.h"
+#include "lab/loading/incident_catalog.h"
 #include "lab/loading/loader.h"
 #include "lab/runner/runner.h"
 #include "lab/session.h"
@@ -28,7 +29,8 @@ inline halab::lab::Exercise loadIncident(std::uint64_t number)
 
 inline const std::vector<halab::lab::IncidentCause>& onCallCauses()
 {
-    static const auto causes = loadIncident(1).incident->allCauses;
+    static const auto causes =
+        halab::lab::loadIncidentCatalog(makeMachineHost()->host().disk(), onCallFolder()).value().causes;
     return causes;
 }
 

@@ -1,7 +1,9 @@
 // Tests an incident at the prompt, the pipes and filters that it needs, and the progress that it leaves.
 
 #include "base/text.h"
+#include "common/progress/incident_board.h"
 #include "common/progress/incident_choice.h"
+#include "common/user_settings.h"
 #include "support/incidents.h"
 #include "support/registry.h"
 #include "terminal/typed_lesson.h"
@@ -42,17 +44,52 @@ private Q_SLOTS:
         for (const char* command : {"status", "events 1000", "events on", "nodes", "task", "try"})
             lesson.type(command);
         QVERIFY(lesson.type("play", 30s).contains("rang more than once"));
+        QVERIFY2(lesson.textSince().contains("PAGER"), lesson.transcriptEnd().constData());
+        QVERIFY(lesson.type("replay").contains("stays closed"));
         QVERIFY2(!lesson.textSince().contains(QRegularExpression("firewall|blocked|peer|member|position|duplicate|✕")),
             lesson.transcriptEnd().constData());
 
         lesson.type("hint");
-        QVERIFY(lesson.type("yes").contains("The rules are not the cause"));
+        QVERIFY(lesson.type("yes").contains("Look at the delivery"));
         lesson.type("heal alertmanager-1 alertmanager-2");
-        const auto debrief = lesson.type("play", 30s);
-        for (const char* text :
-            {"What happened 2 notifications", "A firewall blocked", "alertmanager_cluster_members < 2", "95 of 100"})
+        QVERIFY2(lesson.type("play", 30s).contains("Where was the cause?"), lesson.transcriptEnd().constData());
+        QVERIFY(!lesson.type("A firewall").contains("✔"));
+        const auto debrief = lesson.type("On both, or between them");
+        for (const char* text : {"Solved: A firewall blocked", "Before: 2 pages", "After your repair: 1 page",
+                 "Our repair", "alertmanager_cluster_members < 2", "95 of 100"})
             QVERIFY2(debrief.contains(text), lesson.transcriptEnd().constData());
         QCOMPARE(halab::app::LabProgress::load("solving").solvedCauses, (QMap<QString, int>{{"gossip-blocked", 1}}));
+
+        QVERIFY(lesson.type("get alertmanager-1 /metrics").contains("alertmanager_cluster_members 2"));
+        QVERIFY(lesson.type("replay").contains("What happened 2 notifications"));
+        const auto board = lesson.type("board");
+        QVERIFY2(board.contains("Gossip blocked (") && board.contains("1 hint") && !board.contains("Wrong port"),
+            lesson.transcriptEnd().constData());
+        QVERIFY(lesson.type("take 999").contains("Type the number of a tile"));
+        lesson.type(("take " + std::to_string(halab::test::onCallCauses().size())).c_str(), 1min);
+        QCOMPARE(lesson.session().exercise().incident->cause.level, 3);
+        QVERIFY2(lesson.textSince().contains("More than one thing is wrong"), lesson.transcriptEnd().constData());
+    }
+
+    static void aBlindRepairSolvesNoTile()
+    {
+        TypedLesson lesson(incident("gossip-blocked", "guessing"));
+        lesson.type("heal alertmanager-1 alertmanager-2");
+        lesson.type("play", 30s);
+        lesson.type("A silence");
+        const auto debrief = lesson.type("Only on mon-1");
+        QVERIFY2(debrief.contains("Repaired, but not named") && debrief.contains("50 of 100"), qPrintable(debrief));
+        QVERIFY(halab::app::LabProgress::load("guessing").solvedCauses.isEmpty());
+    }
+
+    static void causesOfRelease15StaySolved()
+    {
+        halab::app::userSettings().setValue("progress/released/causes", QStringList{"pager-port=2"});
+        const auto board = halab::app::loadIncidentBoard(halab::test::onCallFolder(), "released");
+        QVERIFY(board.heading.starts_with("1 of "));
+        const auto tile =
+            std::ranges::find(board.levels.front().tiles, "pager-port", &halab::app::IncidentTile::causeId);
+        QCOMPARE(tile->title + ": " + tile->result, "Wrong port: 2 hints");
     }
 
     static void givingUpSolvesNothing()
@@ -62,7 +99,9 @@ private Q_SLOTS:
         QVERIFY(lesson.type("alerts " + lesson.session().exercise().values.at("alertmanager-2"))
                     .contains("the process is not running"));
         lesson.type("solve");
-        QVERIFY(lesson.type("yes").contains("had crashed"));
+        const auto debrief = lesson.type("yes");
+        QVERIFY(debrief.contains("had crashed") && debrief.contains("Our repair"));
+        QVERIFY2(!debrief.contains(QRegularExpression("points|skipped")), qPrintable(debrief));
         QVERIFY(halab::app::LabProgress::load("giving-up").solvedCauses.isEmpty());
     }
 

@@ -152,6 +152,7 @@ private:
         case Action::Kind::AlertPost:
         case Action::Kind::Load:
         case Action::Kind::Round:
+        case Action::Kind::BeginTry:
         case Action::Kind::Drill:
             QFAIL("only `play` does this, but the step's button has other actions");
         }

@@ -7,6 +7,7 @@
 #include "common/closest_word.h"
 #include "common/incident_texts.h"
 #include "exercise/exercise.h"
+#include "lab/runner/runner.h"
 
 #include <algorithm>
 #include <cassert>
@@ -158,7 +159,7 @@ CommandResponse CommandSet::execute(
 {
     const auto [name, arguments] = splitFirstWord(line);
     const auto* command = find(name);
-    if (command != nullptr && command->revealsCause && session.exercise().incident)
+    if (command != nullptr && command->revealsCause && session.exercise().incident && !session.runner().isFinished())
         return rejectCommand(closedDuringIncidentText());
     auto [words, openQuote] = splitCommandWords(arguments);
     if (command != nullptr && openQuote != 0)

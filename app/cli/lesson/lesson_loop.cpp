@@ -130,8 +130,6 @@ void printIncidentFarewell(
 {
     if (const auto solved = describeSolvedCauses(progressId); !solved.empty())
         page.text(solved);
-    if (!incident.exercise.empty())
-        page.text(formatText(I18n::tr("The exercise about this: `halab run %1`"), {incident.exercise}));
     page.text(formatText(I18n::tr("Another incident: `halab run %1`. This one again: add `--seed=%2`."),
         {name, std::to_string(incident.number)}));
 }

@@ -5,11 +5,13 @@
 #include "cli/cluster_text.h"
 #include "cli/console/guide_commands.h"
 #include "cli/console/run_history.h"
+#include "cli/lesson/incident_printing.h"
 #include "cluster/nodes/fleet.h"
 #include "common/guide/step_results.h"
 #include "common/node_state/state_texts.h"
 #include "host/vocabulary.h"
 #include "lab/words/event_text.h"
+#include "lab/words/incident_words.h"
 
 #include <algorithm>
 #include <iterator>
@@ -95,6 +97,7 @@ void LessonScreen::update(const lab::Snapshot& snapshot)
     }
     printEvents(snapshot);
     printNotifications(snapshot);
+    printPager(snapshot);
     printNarration(snapshot);
     updateStep(snapshot);
     printNotices(snapshot);
@@ -156,6 +159,21 @@ void LessonScreen::printNotifications(const lab::Snapshot& snapshot)
                                 {node.name, one.title, explain::notificationKindText(one.kind), one.sender}),
                     LessonPage::Tone::Plain, timedPrefix(snapshot, one.at, "◆"));
         }
+    }
+}
+
+/// Prints each message that the pager gets during a try. An open incident has no phones.
+void LessonScreen::printPager(const lab::Snapshot& snapshot)
+{
+    const auto& incident = snapshot.guide.incident;
+    if (!incident || !incident->report->latestTry)
+        return;
+    const auto& outage = *incident->report->latestTry;
+    for (auto i = std::exchange(m_run.pagerMessageCount, outage.messages.size()); i < outage.messages.size(); ++i) {
+        const auto& message = outage.messages[i];
+        m_page.text(formatText(I18n::tr("PAGER  %1: %2", "an alert, and its state"),
+                        {message.alertName, lab::describePagerMessage(message)}),
+            LessonPage::Tone::Bold, timedPrefix(snapshot, outage.start + message.after, "◆"));
     }
 }
 
@@ -297,15 +315,18 @@ void LessonScreen::updateStep(const lab::Snapshot& snapshot)
 
 void LessonScreen::printResult(const lab::GuideView& guide)
 {
-    if (guide.incident)
+    if (guide.incident && guide.incident->report->outcome == lab::IncidentReport::Outcome::GivenUp)
         m_printReplay();
     m_page.gap();
     m_page.markdown(guide.finishText);
     m_page.gap();
-    m_page.text(describeScore(guide).toStdString(),
-        guide.verdict == lab::ExerciseVerdict::Pass ? LessonPage::Tone::Good : LessonPage::Tone::Warning);
+    if (const auto score = describeScore(guide); !score.isEmpty())
+        m_page.text(score.toStdString(),
+            guide.verdict == lab::ExerciseVerdict::Pass ? LessonPage::Tone::Good : LessonPage::Tone::Warning);
     for (const auto& loss : describeLostPoints(guide))
         m_page.text(loss.toStdString(), LessonPage::Tone::Plain, "  ");
+    if (guide.incident)
+        printIncidentChoices(m_page, *guide.incident);
 }
 
 } // namespace halab::app

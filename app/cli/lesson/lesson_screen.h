@@ -25,7 +25,7 @@ public:
     /// Returns the sentences that name a step's commands where its own text does not.
     using CommandNotes = std::function<std::vector<std::string>(const lab::GuideView& guide, int step)>;
 
-    /// `page` and `history` must outlive the screen. `printReplay` is called before an incident's debrief.
+    /// `page` and `history` must outlive the screen. `printReplay` is called before the debrief of a given-up incident.
     LessonScreen(
         LessonPage& page, const RunHistory& history, CommandNotes commandNotes, std::function<void()> printReplay);
 
@@ -52,6 +52,7 @@ public:
 private:
     /// What has been printed about the current run.
     struct PrintedRun {
+        std::size_t pagerMessageCount = 0; ///< How many messages of an incident's latest try have been printed.
         std::vector<Event> pendingEvents = {};
         /// The notifications that each receiver's phone showed at the last update.
         std::map<std::string, std::vector<PhoneNotification>> notifications = {};
@@ -71,6 +72,7 @@ private:
     void printNotifications(const lab::Snapshot& snapshot);
     /// Returns the notifications of `receiver` that are new since the last call, oldest first.
     std::vector<PhoneNotification> takeNewNotifications(const std::string& receiver, const PhoneState& phone);
+    void printPager(const lab::Snapshot& snapshot);
     void printNarration(const lab::Snapshot& snapshot);
     void printNotices(const lab::Snapshot& snapshot);
     void printPause(const lab::Snapshot& snapshot);

@@ -304,6 +304,8 @@ void StepPrinter::printLatencyParts(const std::vector<lab::LatencyPart>& parts)
 void StepPrinter::printResult(const lab::Snapshot& snapshot)
 {
     const auto& step = snapshot.guide.steps.at(std::size_t(m_index));
+    if (snapshot.guide.incident) // its debrief follows
+        return;
     m_page.gap();
     m_page.heading(step.takeaway.empty() ? step.title : step.takeaway,
         step.state == lab::StepState::Skipped

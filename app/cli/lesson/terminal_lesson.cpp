@@ -7,7 +7,7 @@
 #include "cli/console/guide_commands.h"
 #include "cli/console/shared_commands.h"
 #include "cli/lesson/command_help.h"
-#include "cli/lesson/incident_replay.h"
+#include "cli/lesson/incident_printing.h"
 #include "common/incident_texts.h"
 #include "exercise/exercise.h"
 #include "lab/pilot/rehearsal.h"
@@ -75,6 +75,7 @@ TerminalLesson::TerminalLesson(Terminal terminal, QString progressId)
     addViewCommands();
     addSharedCommands(m_commands, m_history);
     addTimeCommands();
+    addIncidentCommands();
 }
 
 TerminalLesson::~TerminalLesson() = default;
@@ -110,6 +111,11 @@ Status TerminalLesson::open(lab::SessionOptions options, const std::string& numb
     if (const auto note = session().snapshot().guide.resumeNote; !note.empty())
         m_page.text(note);
     return {};
+}
+
+bool TerminalLesson::isOver() const
+{
+    return m_hasQuit || !m_status || (m_screen.hasShownResult() && !session().exercise().incident);
 }
 
 void TerminalLesson::onEditsWouldBeLost()

@@ -44,8 +44,9 @@ public:
     /// Carries out pending restarts, prints what has changed and stores the progress. Call it a few times per second.
     void update();
 
-    /// Returns true if the student has quit or seen the result, or if the run has failed.
-    bool isOver() const { return m_hasQuit || !m_status || m_screen.hasShownResult(); }
+    /// Returns true if the student has quit or seen the result, or if the run has failed. An incident keeps running
+    /// after its debrief.
+    bool isOver() const;
     const Status& status() const { return m_status; }
     /// Returns the run. It exists as long as status() is good.
     lab::journal::JournaledSession& session() const { return *m_controller.run(); }
@@ -85,6 +86,11 @@ private:
     CommandResponse showEvents(const CommandCall& call);
     CommandResponse showTryIt();
     CommandResponse showProductionCommand();
+
+    // In incident_commands.cpp.
+    void addIncidentCommands();
+    /// Opens an incident with the cause of this tile of the board, or a suitable one if `tile` is empty.
+    CommandResponse takeIncident(const std::string& tile);
 
     Terminal m_terminal;
     QString m_progressId;

@@ -1,6 +1,7 @@
 #include "common/guide/step_results.h"
 
 #include "common/plain_text.h"
+#include "exercise/incident_report.h"
 #include "exercise/score.h"
 
 #include <QCoreApplication>
@@ -14,6 +15,11 @@ namespace {
 struct ResultText {
     Q_DECLARE_TR_FUNCTIONS(ResultText)
 };
+
+bool isGivenUpIncident(const lab::GuideView& guide)
+{
+    return guide.incident && guide.incident->report->outcome == lab::IncidentReport::Outcome::GivenUp;
+}
 
 /// Appends one line to `out` for each reason why the step lost points.
 void appendLostPoints(const lab::StepView& step, QStringList& out)
@@ -75,11 +81,13 @@ bool onlyWaitsForTime(const lab::StepView& step)
 
 QString describeScore(const lab::GuideView& guide)
 {
+    if (isGivenUpIncident(guide))
+        return {};
     auto text = (guide.verdict == lab::ExerciseVerdict::Pass ? ResultText::tr("Passed: %1 of %2 points")
                                                              : ResultText::tr("Finished: %1 of %2 points"))
                     .arg(guide.score)
                     .arg(guide.scoreMax);
-    if (guide.verdict == lab::ExerciseVerdict::Fail)
+    if (guide.verdict == lab::ExerciseVerdict::Fail && !guide.incident)
         text += u'\n' + ResultText::tr("You need %1 points to pass").arg(lab::pointsToPass(guide));
     return text;
 }
@@ -87,8 +95,13 @@ QString describeScore(const lab::GuideView& guide)
 QStringList describeLostPoints(const lab::GuideView& guide)
 {
     QStringList losses;
+    if (isGivenUpIncident(guide))
+        return losses;
     for (const auto& step : guide.steps)
-        appendLostPoints(step, losses);
+        if (!guide.incident)
+            appendLostPoints(step, losses);
+        else if (step.earned < step.points)
+            losses << ResultText::tr("−%1  the cause was not named").arg(step.points - step.earned);
     if (guide.hintCost > 0)
         losses << ResultText::tr("−%1  hints").arg(guide.hintCost);
     return losses;

@@ -4,14 +4,24 @@
 #include "common/data_folder.h"
 #include "common/progress/lab_progress.h"
 #include "host/world.h"
-#include "lab/loading/incident_loader.h"
-#include "lab/loading/loader.h"
+#include "lab/loading/incident_catalog.h"
 
 #include <algorithm>
 #include <map>
 #include <set>
+#include <tuple>
 
 namespace halab::app {
+
+namespace {
+
+std::uint64_t drawNumberOfCause(const std::vector<lab::IncidentCause>& causes, const std::string& id, Host& host)
+{
+    constexpr auto first = lab::Incident::drawnNumberMin;
+    return lab::findIncidentNumber(causes, id, first + host.random().below(lab::Incident::drawnNumberMax - first));
+}
+
+} // namespace
 
 std::vector<std::string> listSuitableCauses(const std::vector<lab::IncidentCause>& causes,
     const lab::CoursePlan& course, const QString& labId, const std::string& avoided)
@@ -24,10 +34,11 @@ std::vector<std::string> listSuitableCauses(const std::vector<lab::IncidentCause
         if (std::ranges::all_of(chapter.exercises, isFinished))
             learned.insert(chapter.exercises.begin(), chapter.exercises.end());
     const auto solved = LabProgress::load(labId).solvedCauses;
-    std::map<std::tuple<bool, bool, bool>, std::vector<std::string>> byRank;
+    std::map<std::tuple<bool, bool, int, bool>, std::vector<std::string>> byRank;
     for (const auto& cause : causes) {
         const bool isAhead = !learned.empty() && !cause.exercise.empty() && !learned.contains(cause.exercise);
-        byRank[{cause.id == avoided, solved.contains(QString::fromStdString(cause.id)), isAhead}].push_back(cause.id);
+        byRank[{cause.id == avoided, solved.contains(QString::fromStdString(cause.id)), cause.level, isAhead}]
+            .push_back(cause.id);
     }
     return byRank.empty() ? std::vector<std::string>() : byRank.begin()->second;
 }
@@ -36,21 +47,27 @@ void assignIncident(lab::SessionOptions& options, const QString& labId, std::uin
 {
     const auto machine = makeMachineHost();
     const auto& disk = machine->host().disk();
-    if (options.seed != 0 || lab::loading::listCauseIds(disk, options.labFolder).empty())
+    if (options.seed != 0)
         return;
-    const auto exercise = lab::loadExercise(disk, options.labFolder, options.timing);
-    if (!exercise || !exercise->incident)
+    const auto catalog = lab::loadIncidentCatalog(disk, options.labFolder);
+    if (!catalog)
         return;
     options.seed = options.resume.seed;
     if (options.seed != 0)
         return;
-    const auto& causes = exercise->incident->allCauses;
+    const auto& causes = catalog->causes;
     const auto suitable =
         listSuitableCauses(causes, lab::loadCoursePlan(disk, labsFolder()).value_or(lab::CoursePlan()), labId,
             previousNumber == 0 ? "" : lab::selectCause(causes, previousNumber).id);
-    auto& random = machine->host().random();
-    options.seed = lab::findIncidentNumber(
-        causes, suitable[std::size_t(random.below(suitable.size()))], 1 + random.below(lab::Incident::numberMax));
+    auto& host = machine->host();
+    options.seed = drawNumberOfCause(causes, suitable[std::size_t(host.random().below(suitable.size()))], host);
+}
+
+std::uint64_t drawIncidentNumber(const std::string& labFolder, const std::string& causeId)
+{
+    const auto machine = makeMachineHost();
+    const auto catalog = lab::loadIncidentCatalog(machine->host().disk(), labFolder);
+    return catalog ? drawNumberOfCause(catalog->causes, causeId, machine->host()) : 0;
 }
 
 std::string describeSolvedCauses(const QString& labId)

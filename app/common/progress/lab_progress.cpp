@@ -4,6 +4,7 @@
 #include "common/progress/found_ways.h"
 #include "common/progress/saved_runs.h"
 #include "common/user_settings.h"
+#include "exercise/incident_report.h"
 #include "exercise/score.h"
 
 #include <algorithm>
@@ -15,12 +16,30 @@ namespace {
 
 QString progressKey(const QString& labId) { return QStringLiteral("progress/") + labId; }
 
-QMap<QString, int> loadSolvedCauses(const QString& labId)
+QMap<QString, int> loadCauseNumbers(const QString& key)
 {
     QMap<QString, int> out;
-    for (const auto& entry : userSettings().value(progressKey(labId) + QStringLiteral("/causes")).toStringList())
+    for (const auto& entry : userSettings().value(key).toStringList())
         out[entry.section(u'=', 0, -2)] = entry.section(u'=', -1).toInt();
     return out;
+}
+
+void saveCauseNumbers(const QString& key, const QMap<QString, int>& numbers)
+{
+    QStringList entries;
+    for (auto cause = numbers.begin(); cause != numbers.end(); ++cause)
+        entries << cause.key() + u'=' + QString::number(cause.value());
+    if (!entries.isEmpty())
+        userSettings().setValue(key, entries);
+}
+
+/// Returns true if `numbers` has changed.
+bool keepLowestNumbers(QMap<QString, int>& numbers, const QMap<QString, int>& others)
+{
+    const auto before = numbers;
+    for (auto cause = others.begin(); cause != others.end(); ++cause)
+        numbers.insert(cause.key(), std::min(cause.value(), before.value(cause.key(), cause.value())));
+    return numbers != before;
 }
 
 } // namespace
@@ -33,29 +52,29 @@ LabProgress LabProgress::load(const QString& labId)
         .step = settings.value(progressKey(labId) + QStringLiteral("/step")).toString(),
         .hasSavedRun = SavedRuns::load(labId).has_value(),
         .finishedAt = settings.value(progressKey(labId) + QStringLiteral("/finishedAt")).toDateTime(),
-        .solvedCauses = loadSolvedCauses(labId)};
+        .solvedCauses = loadCauseNumbers(progressKey(labId) + QStringLiteral("/causes")),
+        .causeSeconds = loadCauseNumbers(progressKey(labId) + QStringLiteral("/causeSeconds"))};
 }
 
-bool LabProgress::addSolvedCauses(const QMap<QString, int>& causes)
+bool LabProgress::addSolvedCauses(const LabProgress& other)
 {
-    const auto before = solvedCauses;
-    for (auto cause = causes.begin(); cause != causes.end(); ++cause)
-        solvedCauses.insert(cause.key(), std::min(cause.value(), before.value(cause.key(), cause.value())));
-    return solvedCauses != before;
+    const bool isFaster = keepLowestNumbers(causeSeconds, other.causeSeconds);
+    return keepLowestNumbers(solvedCauses, other.solvedCauses) || isFaster;
 }
 
 void LabProgress::save(const QString& labId) const
 {
     auto settings = userSettings();
     auto stored = load(labId);
-    stored.addSolvedCauses(solvedCauses);
+    stored.addSolvedCauses(*this);
     // The score of an abandoned run counts only until a run is finished.
     const int bestScore = finished == stored.finished ? std::max(score, stored.score) : finished ? score : stored.score;
     LabProgress{.score = bestScore,
         .finished = finished || stored.finished,
         .step = step,
         .finishedAt = finished ? QDateTime::currentDateTime() : QDateTime(),
-        .solvedCauses = stored.solvedCauses}
+        .solvedCauses = stored.solvedCauses,
+        .causeSeconds = stored.causeSeconds}
         .overwrite(labId);
     settings.setValue(QStringLiteral("progress/last"), finished ? QString() : labId);
     settings.setValue(QStringLiteral("progress/lastAt"), QDateTime::currentDateTime());
@@ -69,11 +88,8 @@ void LabProgress::overwrite(const QString& labId) const
     settings.setValue(progressKey(labId) + QStringLiteral("/step"), step);
     if (finishedAt.isValid())
         settings.setValue(progressKey(labId) + QStringLiteral("/finishedAt"), finishedAt);
-    QStringList causes;
-    for (auto cause = solvedCauses.begin(); cause != solvedCauses.end(); ++cause)
-        causes << cause.key() + u'=' + QString::number(cause.value());
-    if (!causes.isEmpty())
-        settings.setValue(progressKey(labId) + QStringLiteral("/causes"), causes);
+    saveCauseNumbers(progressKey(labId) + QStringLiteral("/causes"), solvedCauses);
+    saveCauseNumbers(progressKey(labId) + QStringLiteral("/causeSeconds"), causeSeconds);
 }
 
 QString LabProgress::recentUnfinishedLabId(const QDateTime& now)
@@ -107,9 +123,11 @@ bool ProgressRecorder::record(const QString& labId, const lab::Snapshot& snapsho
         return false;
     if (!SavedRuns::save(labId, guide, snapshot.timing, snapshot.seed, hasStartedOver))
         progress.step = LabProgress::load(labId).step;
-    if (guide.incident && guide.steps.front().state == lab::StepState::Passed && !guide.steps.front().solved)
-        progress.solvedCauses[QString::fromStdString(guide.incident->cause)] =
-            int(std::ranges::count(guide.steps.front().hints, true, &lab::HintView::shown));
+    if (guide.incident && guide.incident->report->outcome == lab::IncidentReport::Outcome::Solved) {
+        const auto cause = QString::fromStdString(guide.incident->cause);
+        progress.solvedCauses[cause] = int(std::ranges::count(guide.steps.front().hints, true, &lab::HintView::shown));
+        progress.causeSeconds[cause] = int(seconds(guide.incident->report->duration));
+    }
     progress.save(labId);
     saveFoundWay(guide);
     return true;

@@ -25,9 +25,11 @@ struct LabProgress {
 
     /// For a lab with incidents: each cause that the student has solved, with the fewest hints that it took.
     QMap<QString, int> solvedCauses = {};
+    /// The shortest time for each of them, in seconds. A cause that release 1.5 has stored has none.
+    QMap<QString, int> causeSeconds = {};
 
-    /// Adds `causes` to solvedCauses. Returns true if one is new, or took fewer hints.
-    bool addSolvedCauses(const QMap<QString, int>& causes);
+    /// Adds the solved causes of `other`. Returns true if one is new, or took fewer hints or less time.
+    bool addSolvedCauses(const LabProgress& other);
     bool isPassed(int passPoints = defaultPassPoints) const { return finished && score >= passPoints; }
 
     static LabProgress load(const QString& labId);

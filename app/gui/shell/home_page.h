@@ -63,6 +63,7 @@ public:
 Q_SIGNALS:
     void openRequested(const QString& labId, const QString& timing);
     void continueRequested(const QString& labId); ///< Asks to resume the lab at the step where it was left.
+    void incidentBoardRequested(const QString& labId);
     void themeToggleRequested();
     void buildClusterRequested();
     void openFilesRequested(); ///< Asks to open a cluster from its configuration files.

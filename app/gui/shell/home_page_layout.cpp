@@ -103,7 +103,7 @@ void HomePage::makeUseCards(QWidget* parent)
 
     m_practiceCard = addCard({}, {});
     connect(m_practiceCard->addButton("takeIncident", tr("Take an incident")), &QPushButton::clicked, this,
-        [this] { Q_EMIT openRequested(m_course.practice.value(0).id, timing()); });
+        [this] { Q_EMIT incidentBoardRequested(m_course.practice.value(0).id); });
 
     auto* design = addCard(tr("Design a cluster"), tr("Draw it or open your files, and test it against failures."));
     m_usesLayout->setStretchFactor(design, 7); // it has two buttons

@@ -2,16 +2,21 @@
 
 #include "common/incident_texts.h"
 #include "common/progress/incident_choice.h"
+#include "exercise/incident_report.h"
 #include "gui/kit/widgets/message.h"
 #include "gui/kit/widgets/text/display_text.h"
 #include "gui/kit/widgets/text/elided_label.h"
+#include "gui/learn/course/incident_board_view.h"
 #include "gui/learn/guide/guide_panel.h"
+#include "gui/learn/guide/incident_footer.h"
 #include "gui/session/lab_controller.h"
 #include "gui/shell/lab_page.h"
+#include "gui/workspace/panes/lab_panes.h"
 #include "gui/workspace/runs/variations.h"
 
 #include <QInputDialog>
 #include <QMenu>
+#include <QPushButton>
 
 #include <limits>
 #include <utility>
@@ -29,11 +34,19 @@ IncidentControls::IncidentControls(LabController& controller, LabPage& page)
     auto* menu = new QMenu(this);
     menu->addAction(tr("A new one"), this, [this] { openIncident(0); });
     menu->addAction(tr("By its number…"), this, &IncidentControls::askForNumber);
+    menu->addAction(tr("From the board"), this, [this] {
+        showBoard();
+        m_page.panes()->showPage(QStringLiteral("picture"));
+    });
     connect(this, &QToolButton::clicked, menu, [this, menu] { menu->popup(mapToGlobal(rect().bottomLeft())); });
     connect(page.guide(), &GuidePanel::giveUpRequested, this, [this] {
         askConfirmation(&m_page, tr("Show what happened?"), sanitizeText(giveUpIncidentText()), tr("Show it"),
             [this] { m_controller.skipStep(); });
     });
+    auto* footer = page.guide()->incidentFooter();
+    footer->enableButtons();
+    connect(footer, &IncidentFooter::nextIncidentRequested, this, [this] { openIncident(0); });
+    connect(footer, &IncidentFooter::replayRequested, this, [this] { m_page.variations()->playFork(0); });
     clear();
 }
 
@@ -41,6 +54,7 @@ void IncidentControls::clear()
 {
     m_number = 0;
     m_hasEnded = false;
+    m_solvedCause.clear();
     hide();
 }
 
@@ -55,7 +69,26 @@ void IncidentControls::showGuide(const lab::GuideView& guide, const QString& lab
     if (std::exchange(m_hasEnded, guide.finished) || !guide.finished)
         return;
     Q_EMIT ended();
-    m_page.variations()->playFork(0);
+    if (guide.incident->report->outcome == lab::IncidentReport::Outcome::GivenUp)
+        return m_page.variations()->playFork(0);
+    if (guide.incident->report->outcome == lab::IncidentReport::Outcome::Solved)
+        m_solvedCause = guide.incident->cause;
+    showBoard();
+}
+
+void IncidentControls::showBoard()
+{
+    if (m_board == nullptr) {
+        m_board = new IncidentBoardView(m_page.panes());
+        connect(m_board->addButton("boardClose", tr("Back to the servers")), &QPushButton::clicked, this,
+            [this] { m_page.showPage(QStringLiteral("picture")); });
+        connect(m_board, &IncidentBoardView::tileChosen, this, [this](const std::string& cause) {
+            openIncident(drawIncidentNumber(m_controller.options().labFolder, cause));
+        });
+    }
+    m_page.variations()->close();
+    m_board->showBoard(loadIncidentBoard(m_controller.options().labFolder, m_labId), m_solvedCause);
+    m_page.panes()->setCover(m_board);
 }
 
 void IncidentControls::askForNumber()

@@ -1,7 +1,7 @@
 #pragma once
 
-// What LabPage adds for a lab with incidents: the number and the button for another one in the header, giving up, and
-// the replay at the end.
+// What LabPage adds for a lab with incidents: the number and the button for another one in the header, giving up, the
+// board, and the buttons below the debrief.
 
 #include "exercise/guide_view.h"
 #include "lab/session.h"
@@ -10,6 +10,7 @@
 
 namespace halab::app {
 
+class IncidentBoardView;
 class LabController;
 class LabPage;
 
@@ -30,11 +31,15 @@ Q_SIGNALS:
 
 private:
     void askForNumber();
+    /// Shows the board instead of the panes beside the guide.
+    void showBoard();
     /// Opens this incident, or a newly drawn one for 0.
     void openIncident(std::uint64_t number);
 
     LabController& m_controller;
     LabPage& m_page;
+    IncidentBoardView* m_board = nullptr; ///< Created when it is first shown.
+    std::string m_solvedCause; ///< Empty unless the student has just solved this incident.
     QString m_labId;
     std::uint64_t m_number = 0;
     bool m_hasEnded = false;

@@ -1,6 +1,7 @@
 #include "gui/shell/teaching.h"
 
 #include "classroom/join_code.h"
+#include "common/progress/incident_choice.h"
 #include "common/progress/saved_runs.h"
 #include "common/talk/talk.h"
 #include "gui/kit/platform/capabilities.h"
@@ -202,14 +203,20 @@ QList<LabInfo> Teaching::exercises() const
 
 /// Prepares `lab` as an assignment for the class. Passes the assignment (ClassTask) and the packed lab files to the
 /// callback `then`. Built-in labs are packed too, because a student's installation may lack them.
-void Teaching::prepareTask(const LabInfo& lab, const QString& timing, const TaskReadyCallback& then)
+/// A lab with incidents gets the number `incident`, or a newly drawn one for 0.
+void Teaching::prepareTask(
+    const LabInfo& lab, const QString& timing, std::uint64_t incident, const TaskReadyCallback& then)
 {
     if (!lab.error.isEmpty())
         return showMessageBox(
             m_pages.window(), tr("“%1” cannot be opened.").arg(lab.title) + QStringLiteral("\n\n") + lab.error);
-    const classroom::ClassTask task{.lab = taskNameOf(lab).toStdString(),
+    lab::SessionOptions options{.labFolder = lab.folder.toStdString(), .seed = incident};
+    assignIncident(options, lab.id, m_classHost && m_classHost->isOpen() ? m_classHost->roster().task().incident : 0);
+    const classroom::ClassTask task{
+        .lab = classroom::ClassTask::nameWithIncident(taskNameOf(lab).toStdString(), options.seed),
         .timing = (lab.timings.contains(timing) ? timing : lab.timings.value(0)).toStdString(),
-        .isTeachersOwnLab = !lab.isInCourse()};
+        .isTeachersOwnLab = !lab.isInCourse() && lab.origin != LabInfo::Origin::Practice,
+        .incident = options.seed};
     const auto proceed = [this, lab, task, then](const std::string& bundle) {
         auto folders = QSettings().value(classSettingsKey("folders")).toStringList();
         if (lab.origin == LabInfo::Origin::Unlisted && !folders.contains(lab.folder))
@@ -240,40 +247,44 @@ void Teaching::askForAddress(const std::optional<classroom::SavedClass>& interru
     const bool isExercise = m_pages.isInLab() && !m_pages.lab()->cluster()->isCluster();
     auto lab = firstExercise();
     auto timing = isExercise ? QString::fromStdString(m_controller.options().timing) : m_pages.home()->timing();
+    auto incident = isExercise ? openIncidentOf(lab) : 0;
     const auto labs = exercises();
     if (const auto known = interrupted
-            ? std::ranges::find(labs, QString::fromStdString(interrupted->task.lab), &LabInfo::id)
+            ? std::ranges::find(labs, QString::fromStdString(interrupted->task.labId()), &LabInfo::id)
             : labs.end();
         known != labs.end() && known->isExercise()) {
         lab = *known;
         timing = QString::fromStdString(interrupted->task.timing);
+        incident = interrupted->task.incident;
     }
-    prepareTask(lab, timing, [this, lab, interrupted](const classroom::ClassTask& task, const std::string& bundle) {
-        auto* dialog = new OpenClassDialog(lab.title, externallyReachableAddresses(), dialogParent());
-        dialog->setAttribute(Qt::WA_DeleteOnClose);
-        const auto ip = IpAddress::parse(QSettings().value(classSettingsKey("address")).toString().toStdString());
-        if (interrupted && ip)
-            dialog->preselect({*ip, static_cast<std::uint16_t>(QSettings().value(classSettingsKey("port")).toUInt())});
-        connect(dialog, &OpenClassDialog::openRequested, this, [=, this] {
-            if (!m_classHost)
-                makePage();
-            m_classHost->setCourse(exercises());
-            if (const auto opened = m_classHost->open(dialog->address(), task, lab.folder.toStdString(), bundle);
-                !opened)
-                return dialog->showError(sanitizeText(opened.error().message));
-            QSettings().setValue(
-                classSettingsKey("address"), QString::fromStdString(m_classHost->address().ip.toString()));
-            QSettings().setValue(classSettingsKey("port"), int(m_classHost->address().port));
-            if (interrupted)
-                m_classHost->restore(*interrupted);
-            dialog->accept();
-            if (!stage())
-                return showClass();
-            m_room->toggleAddress();
-            stage()->teachersWindow()->activateWindow();
+    prepareTask(
+        lab, timing, incident, [this, lab, interrupted](const classroom::ClassTask& task, const std::string& bundle) {
+            auto* dialog = new OpenClassDialog(lab.title, externallyReachableAddresses(), dialogParent());
+            dialog->setAttribute(Qt::WA_DeleteOnClose);
+            const auto ip = IpAddress::parse(QSettings().value(classSettingsKey("address")).toString().toStdString());
+            if (interrupted && ip)
+                dialog->preselect(
+                    {*ip, static_cast<std::uint16_t>(QSettings().value(classSettingsKey("port")).toUInt())});
+            connect(dialog, &OpenClassDialog::openRequested, this, [=, this] {
+                if (!m_classHost)
+                    makePage();
+                m_classHost->setCourse(exercises());
+                if (const auto opened = m_classHost->open(dialog->address(), task, lab.folder.toStdString(), bundle);
+                    !opened)
+                    return dialog->showError(sanitizeText(opened.error().message));
+                QSettings().setValue(
+                    classSettingsKey("address"), QString::fromStdString(m_classHost->address().ip.toString()));
+                QSettings().setValue(classSettingsKey("port"), int(m_classHost->address().port));
+                if (interrupted)
+                    m_classHost->restore(*interrupted);
+                dialog->accept();
+                if (!stage())
+                    return showClass();
+                m_room->toggleAddress();
+                stage()->teachersWindow()->activateWindow();
+            });
+            dialog->open();
         });
-        dialog->open();
-    });
 }
 
 void Teaching::makePage()
@@ -320,9 +331,23 @@ void Teaching::refreshLabs()
     m_classHost->checkLabChanged();
 }
 
-void Teaching::beginExercise(const LabInfo& lab)
+/// Returns the number of the incident that the teacher has open in `lab`, or 0. The class gets a new one if it has had
+/// that already.
+std::uint64_t Teaching::openIncidentOf(const LabInfo& lab) const
 {
-    prepareTask(lab, QString::fromStdString(m_classHost->roster().task().timing),
+    const auto snapshot = m_controller.snapshot();
+    if (!snapshot || !snapshot->guide.incident || m_controller.options().labFolder != lab.folder.toStdString())
+        return 0;
+    const auto number = snapshot->guide.incident->number;
+    const bool isAssigned = m_classHost && m_classHost->isOpen() && m_classHost->roster().task().incident == number;
+    return isAssigned || !std::in_range<int>(number) ? 0 : number;
+}
+
+void Teaching::beginExercise(const LabInfo& lab) { assignExercise(lab, openIncidentOf(lab)); }
+
+void Teaching::assignExercise(const LabInfo& lab, std::uint64_t incident)
+{
+    prepareTask(lab, QString::fromStdString(m_classHost->roster().task().timing), incident,
         [this, lab](const classroom::ClassTask& task, const std::string& bundle) {
             if (m_classHost->isOpen())
                 m_classHost->switchExercise(task, lab.folder.toStdString(), bundle);
@@ -335,7 +360,7 @@ void Teaching::resendExercise()
     const auto lab = labInFolder(m_labs.list(), m_classHost->lesson().folder);
     askConfirmation(m_pages.window(), tr("Send “%1” again?").arg(lab.title),
         tr("The exercise starts again in every student's window. The results so far are kept."), tr("Send it again"),
-        [this, lab] { beginExercise(lab); });
+        [this, lab, incident = m_classHost->roster().task().incident] { assignExercise(lab, incident); });
 }
 
 void Teaching::chooseExercise()
@@ -344,12 +369,13 @@ void Teaching::chooseExercise()
     menu->setAttribute(Qt::WA_DeleteOnClose);
     menu->setObjectName(QStringLiteral("classExercises"));
     menu->setStyleSheet(QStringLiteral("QMenu { menu-scrollable: 1; }"));
-    const auto currentLabId = QString::fromStdString(m_classHost->roster().task().lab);
+    const auto currentLabId = QString::fromStdString(m_classHost->roster().task().labId());
     for (const auto& lab : exercises()) {
         if (!lab.isExercise())
             continue;
         auto* entry = menu->addAction(
-            sanitizeLabel((lab.numberLabel() + QStringLiteral("  ") + lab.title).trimmed()), this, [this, lab] {
+            sanitizeLabel(lab.number == 0 ? lab.title : lab.numberLabel() + QStringLiteral("  ") + lab.title), this,
+            [this, lab] {
                 askConfirmation(m_pages.window(), tr("Open “%1” for the whole class?").arg(lab.title),
                     tr("This exercise replaces the current one in every student's window. The results so far are "
                        "kept."),
@@ -398,10 +424,12 @@ void Teaching::showJoinDialog(const QString& address, const QString& name)
     dialog->open();
 }
 
-void Teaching::openTask(const QString& lab, const QString& timing, int step, const lab::SavedRun& run)
+void Teaching::openTask(const QString& lab, const QString& timing, int step, const lab::SavedRun& run, quint64 incident)
 {
     for (auto* dialog : m_pages.window()->findChildren<LabConsentDialog*>())
         dialog->reject(); // it may refer to files that have since been replaced
+    if (incident != 0)
+        return m_labs.open(lab, {.timing = timing, .seed = incident});
     const auto known = m_labs.list().find(lab);
     if (!known || !run.steps.empty())
         return m_labs.open(

@@ -81,7 +81,9 @@ private:
     QList<LabInfo> exercises() const;
     using TaskReadyCallback = std::function<void(const classroom::ClassTask& task, const std::string& bundle)>;
     /// Builds the class's task and the bundle of lab files for the students, and passes both to `then`.
-    void prepareTask(const LabInfo& lab, const QString& timing, const TaskReadyCallback& then);
+    void prepareTask(const LabInfo& lab, const QString& timing, std::uint64_t incident, const TaskReadyCallback& then);
+    std::uint64_t openIncidentOf(const LabInfo& lab) const;
+    void assignExercise(const LabInfo& lab, std::uint64_t incident);
     void showClass();
     void updateTeacherStrip();
     /// Updates the class's list of exercises and checks whether the current lab's files have changed.
@@ -90,7 +92,7 @@ private:
     void chooseExercise();
     /// Opens the exercise that the teacher has assigned. Resumes `run` if it has finished steps. Otherwise starts at
     /// `step`.
-    void openTask(const QString& lab, const QString& timing, int step, const lab::SavedRun& run);
+    void openTask(const QString& lab, const QString& timing, int step, const lab::SavedRun& run, quint64 incident);
 
     LabController& m_controller;
     WindowPages& m_pages;

@@ -76,6 +76,8 @@ public:
     /// Merges length-delimited MeshEntry records; `from` becomes the origin of what is new. Errors: as of load().
     Status merge(std::string_view records, const std::string& from);
     void onBroadcast(std::function<void(std::string)> broadcast) { m_upkeep.onBroadcast(std::move(broadcast)); }
+    /// Drops all entries on this node. Its peers are not told.
+    void clear() { m_records.clear(); }
 
 private:
     struct Record {

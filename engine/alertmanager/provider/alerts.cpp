@@ -168,6 +168,15 @@ AlertStore::Subscription AlertStore::subscribe(Subscriber subscriber)
     return {*this, handle};
 }
 
+void AlertStore::clear()
+{
+    for (const auto& [fingerprint, alert] : m_alerts)
+        m_marker.remove(fingerprint);
+    m_places.clear();
+    m_byName.clear();
+    m_alerts.clear();
+}
+
 void AlertStore::collectGarbage()
 {
     const auto now = m_host.clock().now();

@@ -76,6 +76,8 @@ public:
     Subscription subscribe(Subscriber subscriber);
 
     void collectGarbage();
+    /// Drops all alerts without telling the subscribers.
+    void clear();
 
 private:
     void scheduleGc();

@@ -50,6 +50,12 @@ bool SilenceEffect::selects(const std::string& name, const std::string& value) c
         (std::ranges::count(m_matchers, name, &model::Matcher::name) > 0 && std::ranges::none_of(m_matchers, rejects));
 }
 
+bool SilenceEffect::mentions(const std::string& name, const std::string& value) const
+{
+    return std::ranges::any_of(
+        m_matchers, [&](const model::Matcher& matcher) { return matcher.name() == name && matcher.value() == value; });
+}
+
 bool SilenceEffect::spells(const std::string& name, const std::string& value) const
 {
     return std::ranges::any_of(m_matchers, [&](const model::Matcher& matcher) {

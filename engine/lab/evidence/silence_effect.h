@@ -29,6 +29,8 @@ public:
     bool selects(const std::string& name, const std::string& value) const;
     /// Returns true if a matcher with = or =~ has this name and this text.
     bool spells(const std::string& name, const std::string& value) const;
+    /// Like spells(), but also for != and !~.
+    bool mentions(const std::string& name, const std::string& value) const;
 
 private:
     std::vector<model::Matcher> m_matchers;

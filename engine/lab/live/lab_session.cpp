@@ -5,10 +5,12 @@
 #include "cluster/nodes/binaries.h"
 #include "cluster/nodes/faults.h"
 #include "cluster/nodes/kinds.h"
+#include "exercise/incident_report.h"
 #include "exercise/question.h"
 #include "exercise/vocabulary.h"
 #include "host/fast_forward.h"
 #include "host/vocabulary.h"
+#include "lab/live/incident_try.h"
 #include "lab/live/real_evidence.h"
 #include "lab/live/silence_preview.h"
 #include "lab/loading/loader.h"
@@ -188,6 +190,11 @@ LabSession::LabSession(SessionOptions options, Exercise exercise, std::unique_pt
         if (m_demo && m_demo->onAction(action))
             pauseForScene();
     });
+    if (m_exercise.incident) {
+        m_incidentTry = std::make_unique<IncidentTry>(*this, *m_fleet, *m_student);
+        m_autopilot->setTryHooks([this](std::function<void()> done) { m_incidentTry->begin(std::move(done)); },
+            [this](DrillWish request) { return m_incidentTry->adaptDrill(std::move(request)); });
+    }
     m_fired = std::make_unique<PostedAlerts>(*this, m_student->clock(), m_fleet.get());
     m_moments = std::make_unique<DecidingMoments>(*m_runner, static_cast<Evidence&>(*this));
     m_stops = std::make_unique<StopPoints>(m_exercise, *m_runner, static_cast<Evidence&>(*this));
@@ -202,6 +209,7 @@ LabSession::~LabSession()
     m_stops.reset();
     m_demo.reset();
     m_autopilot.reset();
+    m_incidentTry.reset();
     m_fired.reset();
     m_calls.clear();
     m_runner.reset();
@@ -439,6 +447,12 @@ Snapshot LabSession::fullSnapshot()
         step.tryCommand = isVirtual() ? std::string() : m_view->withPublishedAddresses(std::move(step.tryCommand));
     }
     out.guide.finishText = m_view->withPublishedAddresses(std::move(out.guide.finishText));
+    if (out.guide.incident && out.guide.finished) {
+        auto report = *out.guide.incident->report;
+        for (auto& fault : report.faults)
+            fault.proofCommand = m_view->withPublishedAddresses(std::move(fault.proofCommand));
+        out.guide.incident->report = std::make_shared<const IncidentReport>(std::move(report));
+    }
     session_detail::markWrongPorts(out, out.guide);
     out.scenes = m_demo ? m_demo->scenes(out.guide) : nullptr;
     out.hasHiddenFaults = !m_exercise.setup.empty() && !out.guide.finished;

@@ -24,6 +24,8 @@
 
 namespace halab::lab {
 
+class IncidentTry;
+
 class LabSession final : public Session, private Evidence {
 public:
     LabSession(SessionOptions options, Exercise exercise, std::unique_ptr<World> world);
@@ -142,6 +144,7 @@ private:
     std::unique_ptr<Autopilot> m_autopilot;
     std::unique_ptr<DemoDirector> m_demo; ///< nullptr unless the lab is being presented.
     std::unique_ptr<PostedAlerts> m_fired; ///< by hand
+    std::unique_ptr<IncidentTry> m_incidentTry; ///< nullptr unless the lab has an incident.
     std::unique_ptr<StopPoints> m_stops;
     std::unique_ptr<DecidingMoments> m_moments;
     std::unique_ptr<http::Client> m_client;

@@ -105,6 +105,9 @@ void validateScriptedTrials(const DrillWish& drill, const yaml::Node& where, con
         const Exercise exercise = withTrialClones(original, *trial);
         if (exercise.nodes.size() != original.nodes.size() + trial->clones.size())
             reading.complain(where, "“clones” must map new names to nodes of the lab");
+        for (const auto& name : trial->omitted)
+            if (!exercise.node(name) && !exercise.site.machine(name))
+                reading.complain(where, "“without” names “" + name + "”, which is neither a node nor a machine");
         const Step& step = trial->step;
         if (step.anchor && !step.anchor->node.empty())
             reference(step.anchor->node, where, exercise, reading);

@@ -26,7 +26,7 @@ std::span<const std::string_view> knownEventKinds()
         labPace, labFinished, roundStarted, probeFailed, containerKilling, containerBackOff, podReady, podUnready,
         podReplaced, podEvicted, evictionRefused, podPending, podScheduled, podIngress, machineCordoned, machineDrained,
         machineUncordoned, statefulSetStatus, kind::move, drillStarted, drillProgress, drillEnded, drillTrial,
-        nodeAdded, nodeRemoved, nodeMoved, nodeRestored});
+        tryStarted, nodeAdded, nodeRemoved, nodeMoved, nodeRestored});
     return kinds;
 }
 

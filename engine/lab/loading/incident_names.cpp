@@ -3,6 +3,7 @@
 #include "base/hash.h"
 
 #include <algorithm>
+#include <array>
 #include <cctype>
 
 namespace halab::lab::loading {
@@ -10,6 +11,7 @@ namespace halab::lab::loading {
 namespace {
 
 constexpr std::size_t nameRowsMax = 50, nameColumnsMax = 20, incidentNameBytesMax = 63;
+constexpr std::array<std::string_view, 4> mapsKeyedByName{"nodes", "clones", "blocked", "files"};
 
 /// Reads a list of lists with `width` names each. Returns no rows after an error.
 std::vector<std::vector<std::string>> readNameRows(const yaml::Node& list, std::size_t width, Reading& reading)
@@ -94,8 +96,10 @@ yaml::Node IncidentNames::rename(yaml::Node node) const
     for (auto& item : node.items)
         item = rename(std::move(item));
     for (auto& [key, value] : node.members) {
-        key.scalar = rename(key.scalar);
         value = rename(std::move(value));
+        if (std::ranges::count(mapsKeyedByName, key.scalar) > 0)
+            for (auto& entry : value.members)
+                entry.key.scalar = rename(entry.key.scalar);
     }
     return node;
 }

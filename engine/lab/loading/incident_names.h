@@ -25,6 +25,7 @@ public:
 
     /// Replaces whole words. Placeholders stay, because texts are translated before these are filled in.
     std::string rename(std::string_view text) const;
+    /// Renames the values, and the keys that name a node or a file. The keys of the lab format stay.
     yaml::Node rename(yaml::Node node) const;
     /// Returns each written name with its replacement.
     const std::map<std::string, std::string>& replacements() const { return m_replacements; }

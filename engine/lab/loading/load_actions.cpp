@@ -194,6 +194,11 @@ void readPlayAction(const yaml::Node& node, Action& /*out*/, Reading& reading)
     MapReader(node, "the action “play”", reading).finish();
 }
 
+void readBeginTry(const yaml::Node& node, Action& /*out*/, Reading& reading)
+{
+    MapReader(node, "the action “try.begin”", reading).finish();
+}
+
 /// Maps the YAML key of an action to its kind and its parser.
 struct ActionParser {
     const char* key;
@@ -201,7 +206,7 @@ struct ActionParser {
     void (*read)(const yaml::Node&, Action&, Reading&);
 };
 
-constexpr std::array<ActionParser, 11> actionTable{{
+constexpr std::array<ActionParser, 12> actionTable{{
     {"silence.create", ActionKind::SilenceCreate, readSilenceCreate},
     {"silence.expire", ActionKind::SilenceExpire, readSilenceExpire},
     {"silences.save", ActionKind::SilencesSave, readSilenceFileAction},
@@ -213,6 +218,7 @@ constexpr std::array<ActionParser, 11> actionTable{{
     {"answer", ActionKind::Answer, readAnswerAction},
     {"play", ActionKind::Play, readPlayAction},
     {"drill", ActionKind::Drill, drillAction},
+    {"try.begin", ActionKind::BeginTry, readBeginTry},
 }};
 
 /// Parses actions that apply only for certain variable values: {when: {cause: a cut link}, do: [ACTIONS]}.

@@ -5,6 +5,7 @@
 #include "cluster/nodes/kinds.h"
 #include "exercise/lab_files.h"
 #include "lab/loading/default_timing.h"
+#include "lab/loading/incident_catalog.h"
 #include "lab/loading/incident_loader.h"
 #include "lab/loading/load_reveal.h"
 #include "lab/loading/loading.h"
@@ -312,10 +313,15 @@ Result<Exercise> loadExercise(
 std::vector<Result<Exercise>> loadEachCause(const Disk& disk, const std::string& folder, const std::string& timing)
 {
     std::vector<Result<Exercise>> out{loadExercise(disk, folder, timing)};
-    if (const auto first = out.front() ? out.front()->incident : nullptr)
-        for (const auto& cause : first->allCauses)
-            if (cause.id != first->cause.id)
-                out.push_back(loadExercise(disk, folder, timing, findIncidentNumber(first->allCauses, cause.id)));
+    const auto first = out.front() ? out.front()->incident : nullptr;
+    if (!first)
+        return out;
+    const auto catalog = loadIncidentCatalog(disk, folder);
+    if (!catalog)
+        return {tl::unexpected(catalog.error())};
+    for (const auto& cause : catalog->causes)
+        if (cause.id != first->cause.id)
+            out.push_back(loadExercise(disk, folder, timing, findIncidentNumber(catalog->causes, cause.id)));
     return out;
 }
 

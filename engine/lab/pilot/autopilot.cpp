@@ -1,8 +1,11 @@
 #include "lab/pilot/autopilot.h"
 
 #include "base/i18n.h"
+#include "cluster/nodes/faults.h"
 #include "lab/runner/drill_action_runner.h"
 
+#include <algorithm>
+#include <iterator>
 #include <utility>
 
 namespace halab::lab {
@@ -37,6 +40,8 @@ void Autopilot::tick()
 {
     m_solver.tick();
     m_playSolver.tick();
+    if (m_runner.isTryOver())
+        m_playSolver.stopWaiting();
     if (!m_solver.isBusy()) {
         m_runner.endSolving();
         if (const auto next = std::exchange(m_queuedStep, -1); next >= 0 && next == m_runner.currentStep())
@@ -63,7 +68,7 @@ void Autopilot::updateDrills()
     m_trialsByStep.erase(m_runner.currentStep()); // they do not belong to the rows of the new drill
     Action action;
     action.kind = Action::Kind::Drill;
-    action.drill = *request;
+    action.drill = m_adaptDrill ? m_adaptDrill(*request) : *request;
     m_drillSolver.begin({action});
 }
 
@@ -75,7 +80,7 @@ void Autopilot::fillGuideView(GuideView& guide) const
             guide.steps.at(static_cast<std::size_t>(step)).trialRuns = trials;
     guide.stepsToResume = m_resumer.remainingSteps();
     guide.resumeNote = m_resumer.note();
-    guide.playing = m_playSolver.isBusy();
+    guide.playing = m_playSolver.isBusy() && !m_runner.isTryOver();
     for (auto& step : guide.steps)
         if (guide.playing && !step.rounds.empty())
             step.retryInstructions.clear(); // the rounds cannot start over until they have ended
@@ -91,6 +96,13 @@ void Autopilot::setBeforeAction(const std::function<void(const Action&)>& callba
 {
     m_solver.setBeforeAction(callback);
     m_playSolver.setBeforeAction(callback);
+}
+
+void Autopilot::setTryHooks(
+    std::function<void(std::function<void()> done)> begin, std::function<DrillWish(DrillWish)> adaptDrill)
+{
+    m_playSolver.setTryStarter(std::move(begin));
+    m_adaptDrill = std::move(adaptDrill);
 }
 
 void Autopilot::noteSavedSilences(const std::string& node)
@@ -128,11 +140,17 @@ Status Autopilot::play()
     const auto* step = m_runner.step();
     if (!step || step->play.empty())
         return fail(ErrorKind::InvalidInput, "this step has nothing to play");
-    if (m_playSolver.isBusy())
+    if (m_playSolver.isBusy() && !m_runner.isTryOver())
         return fail(ErrorKind::InvalidInput, I18n::tr("This is still running. Wait until it has ended."));
+    std::vector<Action> actions; // first those that end the outage of an earlier try
+    std::ranges::copy_if(m_playSolver.pendingActions(), std::back_inserter(actions), [](const Action& action) {
+        const auto* fault = faultNamed(action.command.fault);
+        return fault != nullptr && fault->undoesAnother();
+    });
+    actions.insert(actions.end(), step->play.begin(), step->play.end());
     m_playedStep = step;
     m_runner.beginPlay();
-    m_playSolver.begin(step->play);
+    m_playSolver.begin(actions);
     return {};
 }
 

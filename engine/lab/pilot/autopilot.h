@@ -39,6 +39,9 @@ public:
     Resumer& resumer() { return m_resumer; }
     /// Sets a callback that is called shortly before each action of a solution or of a step's button.
     void setBeforeAction(const std::function<void(const Action&)>& callback);
+    /// Sets what begins a try of an incident, and what gives a check's drill the state of that try.
+    void setTryHooks(
+        std::function<void(std::function<void()> done)> begin, std::function<DrillWish(DrillWish)> adaptDrill);
     /// Called when the student saves this node's silences to a file. Stores a copy, which a solution may need to import
     /// later.
     void noteSavedSilences(const std::string& node);
@@ -63,6 +66,7 @@ private:
     Solver m_setupSolver, m_playSolver, m_solver;
     Solver m_drillSolver; ///< Runs the drills that checks need.
     std::map<int, std::shared_ptr<const DrillTrials>> m_trialsByStep;
+    std::function<DrillWish(DrillWish)> m_adaptDrill;
     const Step* m_playedStep = nullptr; ///< The step whose button was pressed last.
     EventId m_lastDrillEnd = 0;
     int m_stepAtLastTick = -1;

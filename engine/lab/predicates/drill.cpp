@@ -32,6 +32,7 @@ std::shared_ptr<const ScriptedTrial> readScriptedTrial(const yaml::Node& node, R
     fields.required("title");
     fields.text("title", step.title);
     fields.duration("replay", out->walReplay);
+    fields.strings("without", out->omitted);
     fields.stringMap("clones", out->clones);
     if (const auto* clones = node.find("clones")) {
         constexpr std::size_t clonesMax = 10;

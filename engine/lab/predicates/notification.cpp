@@ -1,5 +1,6 @@
 #include "lab/predicates/notification.h"
 
+#include "base/ascii.h"
 #include "exercise/intervals.h"
 #include "host/vocabulary.h"
 #include "lab/predicates/per_node_predicate.h"
@@ -9,6 +10,19 @@
 
 namespace halab::lab {
 
+namespace {
+
+bool mentionsAnySubject(const Event& notification, const std::vector<std::string>& subjects)
+{
+    std::string text;
+    for (const char* field : {"labels", "alertname", "instances", "title"})
+        text += lowerAscii(notification.fieldText(field)) + '\n';
+    return std::ranges::any_of(
+        subjects, [&](const std::string& subject) { return text.find(lowerAscii(subject)) != std::string::npos; });
+}
+
+} // namespace
+
 NotificationPredicate::NotificationPredicate(const yaml::Node& node, Reading& reading)
 {
     MapReader fields(node, "a “notification” predicate", reading);
@@ -16,6 +30,7 @@ NotificationPredicate::NotificationPredicate(const yaml::Node& node, Reading& re
     fields.strings("receiver", m_receivers);
     fields.choice("status", m_status, {"firing", "resolved"});
     fields.stringMap("match", m_match);
+    fields.strings("about", m_subjects);
     fields.string("from", m_from);
     fields.string("reason", m_reason);
     fields.integer("alerts", m_alertCount, 1, 1'000'000);
@@ -58,6 +73,8 @@ bool NotificationPredicate::matches(const Event& event, const Evidence& evidence
     if (!m_from.empty() && !isNamed(event.fieldText("from"), m_from, evidence))
         return false;
     if (m_alertCount >= 0 && event.fieldInteger("firing") + event.fieldInteger("resolved") != m_alertCount)
+        return false;
+    if (!m_subjects.empty() && !mentionsAnySubject(event, m_subjects))
         return false;
     for (const auto& [name, wanted] : m_match) {
         const auto value = resolveValue(wanted, evidence);

@@ -1,7 +1,7 @@
 #pragma once
 
-// The predicate `notification: {receiver, status, match, from, reason, alerts}`: true if a receiver got a matching
-// notification.
+// The predicate `notification: {receiver, status, match, about, from, reason, alerts}`: true if a receiver got a
+// matching notification.
 
 #include "exercise/map_reader.h"
 #include "lab/predicates/occurrence_predicate.h"
@@ -23,6 +23,7 @@ private:
     bool matches(const Event& event, const Evidence& evidence) const override;
 
     std::vector<std::string> m_receivers;
+    std::vector<std::string> m_subjects; ///< The notification must mention one of these, in any label and any case.
     std::map<std::string, std::string> m_match;
     std::string m_status, m_from, m_reason;
     int m_alertCount = -1; ///< Required number of alerts in the notification; -1 for any.

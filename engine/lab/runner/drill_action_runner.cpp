@@ -8,6 +8,7 @@
 #include "exercise/substitute.h"
 #include "exercise/vocabulary.h"
 #include "lab/runner/lab_drill_cache.h"
+#include "lab/runner/solver.h"
 
 #include <algorithm>
 #include <utility>
@@ -230,7 +231,9 @@ void DrillActionRunner::advanceScriptedTrial()
     if (!result)
         return;
     const Step& trial = copy->steps.front();
-    const bool bypassesPrometheus = std::ranges::count(trial.solve, Action::Kind::AlertPost, &Action::kind) > 0;
+    const bool bypassesPrometheus = std::ranges::any_of(trial.solve, [&](const Action& action) {
+        return action.kind == Action::Kind::AlertPost && !postsThroughPrometheus(action, *copy);
+    });
     const std::string title = bypassesPrometheus
         ? formatText(I18n::tr("%1 (Alertmanagers only)"), {copy->shown(trial.title)})
         : copy->shown(trial.title);

@@ -1,5 +1,6 @@
 #include "lab/runner/runner.h"
 
+#include "exercise/incident_report.h"
 #include "host/vocabulary.h"
 #include "lab/runner/expected_commands.h"
 
@@ -32,6 +33,9 @@ Runner::Runner(const Exercise& exercise, RunnerOptions options, Evidence& eviden
     }
     if (exercise.isChallenge())
         m_moves.emplace(exercise);
+    if (exercise.incident && exercise.steps.front().anchor &&
+        std::ranges::count(exercise.steps.front().play, Action::Kind::BeginTry, &Action::kind) > 0)
+        m_try.emplace();
     m_begin = evidence.now();
 }
 
@@ -69,6 +73,8 @@ void Runner::noteNarration(const Event& event)
         m_diary.onEvent(event, m_solved, m_isSolving);
     if (m_moves && !m_finished)
         m_moves->onEvent(event);
+    if (m_try && m_ready)
+        m_try->onEvent(event);
     noteTrial(event);
     if (m_ready)
         m_said = m_narrator.onEvent(event, m_evidence, [this] { return isOffPath(); });
@@ -102,8 +108,12 @@ void Runner::update()
         return;
     if (m_exercise.isCluster())
         return updateInvariants();
-    applyStudentAction();
-    updateAnchors();
+    if (m_try) {
+        followTry();
+    } else {
+        applyStudentAction();
+        updateAnchors();
+    }
     for (auto& progress : m_steps)
         updateAttempt(progress);
     updateInvariants();
@@ -232,6 +242,8 @@ void Runner::finishIfDone()
     if (m_current >= 0)
         return;
     m_finished = true;
+    if (m_exercise.incident)
+        m_debrief = std::make_shared<const IncidentReport>(makeIncidentReport());
     if (m_moves && allPassed())
         m_moves->identifyWay(m_steps.front().seenSince, m_evidence);
     const auto isEnough = [this](int points) { return points * 100 >= m_exercise.passPoints * scoreMax(); };

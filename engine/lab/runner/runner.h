@@ -16,6 +16,7 @@
 #include "lab/runner/round_tracker.h"
 #include "lab/runner/step_attempt.h"
 #include "lab/runner/prediction_outcomes.h"
+#include "lab/runner/try_tracker.h"
 #include "lab/saved_run.h"
 
 #include <functional>
@@ -91,6 +92,8 @@ public:
     const std::vector<Judge>& judgesOf(std::size_t step) const { return m_steps[step].attempt.judges(); }
     /// Returns the drill that a check of the current step is waiting for, or nullptr.
     const DrillWish* pendingDrill() const;
+    /// Returns true if an incident's latest try has ended, although its outage may go on.
+    bool isTryOver() const;
     int score() const;
 
     GuideView view() const;
@@ -136,6 +139,12 @@ private:
     void updateAttempt(Progress& progress);
     void applyStudentAction();
     void noteTrial(const Event& event);
+    // Incidents (runner_incident.cpp).
+    void followTry();
+    bool isIncidentRepaired() const;
+    bool isCauseNamed() const;
+    IncidentReport makeIncidentReport() const;
+    void showIncident(GuideView& guide) const;
     Judge::Anchor drillAnchor(const Progress& progress, const Judge& judge) const;
     /// False where it has failed although `mayFail` is false: then it begins again.
     bool updateJudge(Progress& progress, Judge& judge, bool mayFail);
@@ -182,6 +191,8 @@ private:
     StepLog m_diary;
     PredictionOutcomes m_truths;
     std::optional<ChallengeTracker> m_moves; ///< of a challenge
+    std::optional<TryTracker> m_try; ///< Set if the step's button has the action `try.begin`.
+    std::shared_ptr<const IncidentReport> m_debrief; ///< Set when an incident ends.
     std::string m_stopped;      ///< role
     EventId m_stoppedEvent = 0;
 };

@@ -54,6 +54,8 @@ void Runner::beginPlay()
 {
     tell({.kind = RunnerCommand::Kind::Play});
     ++m_playCount;
+    if (m_try)
+        m_try->onButtonPressed(newest());
     if (m_current >= 0)
         m_steps[static_cast<std::size_t>(m_current)].attempt.markButtonPressed(newest());
 }
@@ -231,7 +233,7 @@ bool Runner::updateJudge(Progress& progress, Judge& judge, bool mayFail)
         anchor = {};
     }
     // A stopped server or a cut link can hide an incident's symptom, but it is no repair.
-    const auto ownFaults = m_exercise.incident && anchor.set && !judge.isSettled()
+    const auto ownFaults = m_exercise.incident && anchor.set && !judge.isSettled() && !check.predicate->question()
         ? findLeftoverFaults(m_evidence, [](const Event& /*command*/) { return false; })
         : std::vector<Obstacle>();
     if (showsLoss)

@@ -20,7 +20,8 @@ void Runner::noteTrial(const Event& event)
         m_lastEdit = event.id;
     if (isEdit || event.kind == kind::drillStarted)
         progress.trials.clear();
-    else if (event.kind == kind::drillTrial && findCurrentDrill(progress.seenSince, m_evidence))
+    else if (event.kind == kind::drillTrial &&
+        findCurrentDrill(m_try ? m_try->start() : progress.seenSince, m_evidence))
         progress.trials.push_back({.title = event.fieldText("title"), .finding = event.fieldText("finding")});
 }
 
@@ -29,10 +30,13 @@ void Runner::noteTrial(const Event& event)
 Judge::Anchor Runner::drillAnchor(const Progress& progress, const Judge& judge) const
 {
     const auto isDone = [&](const Judge& other) {
-        return &other == &judge || other.verdict() == ExerciseVerdict::Pass || other.isUntold();
+        return &other == &judge || other.verdict() == ExerciseVerdict::Pass || other.isUntold() ||
+            (m_exercise.incident && other.check().predicate->question()); // an incident asks after the repair
     };
     if (progress.state != StepState::Current || !std::ranges::all_of(progress.attempt.judges(), isDone))
         return {};
+    if (m_try)
+        return progress.attempt.anchor();
     return {.set = true, .event = progress.seenSince, .at = progress.currentSince};
 }
 

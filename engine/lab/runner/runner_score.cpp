@@ -77,6 +77,8 @@ int Runner::earned(const Progress& progress, const Judge& judge) const
         return 0;
     if (progress.earnsNoPoints || (progress.solved && !m_options.solveCounts))
         return 0;
+    if (m_exercise.incident && m_finished && !isCauseNamed())
+        return judge.points() / 2;
     if (!progress.givenBack)
         return judge.points();
     const auto found = progress.givenBack->find(judge.check().id);

@@ -7,7 +7,6 @@
 #include "host/vocabulary.h"
 #include "lab/evidence/given_answers.h"
 #include "exercise/vocabulary.h"
-#include "lab/runner/incident_guide.h"
 #include "lint/lab_linter.h"
 #include "lab/runner/step_forms.h"
 #include "lab/runner/step_stage.h"
@@ -319,7 +318,7 @@ GuideView Runner::view() const
             out.warnings.push_back(fillText(m_invariants[i].check().say, {}, m_evidence));
     }
     if (m_exercise.incident)
-        adaptGuideToIncident(out, m_evidence);
+        showIncident(out);
     return out;
 }
 

@@ -4,6 +4,9 @@
 #include "lab/loading/trial_clones.h"
 #include "lab/runner/runner.h"
 
+#include <algorithm>
+#include <iterator>
+
 namespace halab::lab {
 
 namespace {
@@ -23,9 +26,19 @@ Exercise makeTrialExercise(const Exercise& exercise, const ScriptedTrial& trial)
     out.forks.clear();
     out.invariants.clear();
     out.narration.clear();
-    for (NodeSpec& node : out.nodes)
+    for (NodeSpec& node : out.nodes) {
         if (node.kind == NodeKind::Prometheus && trial.walReplay > Duration::zero())
             node.replay = trial.walReplay;
+        if (std::ranges::count(trial.omitted, node.name) + std::ranges::count(trial.omitted, node.machine) > 0)
+            node.start = false;
+    }
+    if (trial.state) {
+        out.ready.clear();
+        std::ranges::copy_if(*trial.state, std::back_inserter(out.setup), [&](const Action& action) {
+            const auto* node = out.node(action.kind == Action::Kind::Fault ? action.command.node : action.node);
+            return node == nullptr || node->start;
+        });
+    }
     return out;
 }
 

@@ -15,6 +15,7 @@
 #include "lab/silence_request.h"
 
 #include <algorithm>
+#include <utility>
 
 namespace halab::lab {
 
@@ -51,6 +52,12 @@ bool isUp(const Snapshot& snapshot, const std::string& node)
 
 } // namespace solver_detail
 
+bool postsThroughPrometheus(const Action& action, const Exercise& exercise)
+{
+    const auto* first = action.nodes.empty() ? nullptr : exercise.node(action.nodes.front());
+    return first != nullptr && first->kind == NodeKind::Prometheus;
+}
+
 Solver::Solver(Session& session, const Runner& runner, Clock& clock, Resolve resolve, Actor by)
     : m_session(session), m_runner(runner), m_clock(clock), m_resolve(std::move(resolve)), m_by(by), m_alerts(session, clock)
 {
@@ -61,7 +68,14 @@ void Solver::begin(const std::vector<Action>& actions)
     m_queue.assign(actions.begin(), actions.end());
     m_busy = true;
     m_error.clear();
+    m_check.clear();
     next();
+}
+
+void Solver::stopWaiting()
+{
+    if (!std::exchange(m_check, {}).empty())
+        next();
 }
 
 void Solver::next()
@@ -182,6 +196,7 @@ void Solver::run(const Action& action)
     case K::Answer: m_session.answer(action.id, answerOf(action)); return next();
     case K::Round: m_session.beginRound(action.id, action.value); return next();
     case K::Play: return done(m_session.play());
+    case K::BeginTry: return m_tryStarter ? m_tryStarter([this] { next(); }) : next();
     case K::Drill:
         m_drill = std::make_shared<DrillActionRunner>(withNamesForLiveAddresses(m_session.exercise(), m_session.world()),
             action.drill, *m_session.world().host("student"), [this] { next(); });
@@ -286,7 +301,11 @@ void Solver::postAlert(const Action& action)
     }
     for (const auto& [name, value] : action.labels)
         alert.labels[name] = valueOf(value);
-    m_alerts.post(std::move(alert), [this](const Status& status) { done(status); });
+    const auto onPosted = [this](const Status& status) { done(status); };
+    if (!postsThroughPrometheus(action, m_session.exercise()))
+        m_alerts.post(std::move(alert), onPosted);
+    else if (const auto fired = m_session.fire(alert, onPosted); !fired)
+        giveUp(fired.error().message);
 }
 
 void Solver::send(const std::string& node, http::Request request)
@@ -316,7 +335,8 @@ void Solver::expireFirstMatch(const std::string& node, const std::map<std::strin
 {
     const auto silences = json::parse(list.body).value_or(json::Value{});
     // A silence with exactly these matchers comes before a wider one that also selects the labels.
-    for (const auto fits : {&SilenceEffect::spells, &SilenceEffect::selects}) {
+    // The last choice is one that excludes them.
+    for (const auto fits : {&SilenceEffect::spells, &SilenceEffect::selects, &SilenceEffect::mentions}) {
         for (std::size_t i = 0; i < silences.size(); ++i) {
             const auto& silence = silences.at(i);
             const auto effect = SilenceEffect::fromApi(silence);

@@ -18,6 +18,9 @@ namespace halab::lab {
 class DrillActionRunner;
 class Runner;
 
+/// Returns true if the action `alert.post` names Prometheus servers, which then send the alert like one of their own.
+bool postsThroughPrometheus(const Action& action, const Exercise& exercise);
+
 class Solver {
 public:
     static constexpr std::chrono::milliseconds actionInterval{50};
@@ -30,6 +33,12 @@ public:
     void begin(const std::vector<Action>& actions);
     /// Sets a callback that is called shortly before each action. It may pause the lab.
     void setBeforeAction(std::function<void(const Action&)> callback) { m_beforeAction = std::move(callback); }
+    /// Sets what carries out the action `try.begin`. It must call its argument when it is done.
+    void setTryStarter(std::function<void(std::function<void()>)> starter) { m_tryStarter = std::move(starter); }
+    /// Returns the actions that have not begun yet.
+    const std::deque<Action>& pendingActions() const { return m_queue; }
+    /// Goes on if it waits for a check.
+    void stopWaiting();
     /// Does one command at once, if its time has come ("when").
     Status perform(const Action& action);
     /// Goes on where it waits for a check.
@@ -71,6 +80,7 @@ private:
     Actor m_by;
     PostedAlerts m_alerts;
     std::function<void(const Action&)> m_beforeAction;
+    std::function<void(std::function<void()>)> m_tryStarter;
     std::deque<Action> m_queue;
     std::string m_check; ///< that it waits for
     Time m_beginsBy = zeroTime; ///< later its clock does not begin any more

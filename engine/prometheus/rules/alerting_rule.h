@@ -55,6 +55,8 @@ public:
     const std::map<std::uint64_t, ActiveAlert>& alerts() const { return m_active; }
     /// The highest state of all.
     AlertState state() const;
+    /// Drops all alerts, without sending them as resolved.
+    void forgetAlerts() { m_active.clear(); }
 
 private:
     Result<std::map<std::uint64_t, ActiveAlert>> expand(const EvaluationContext& context, const promql::Vector& vector);

@@ -1,6 +1,9 @@
+name: Alert dropped
+level: 2
 complaint: missing
 stage: sending
 exercise: one-label-too-many
+answers: {where: labels, machine: both}
 title: Prometheus dropped the alert before sending it
 text: >-
   `alert_relabel_configs` kept only some severities, and `critical` was not among them. The alert fired, and no log or
@@ -19,3 +22,4 @@ proof:
   run: >-
     curl -s 127.0.0.1:9091/api/v1/status/config | grep -o 'action: [a-z]*'
   prints: 'action: keep'
+  repaired: 'action: drop'

@@ -1,6 +1,9 @@
+name: Alerts blocked
+level: 2
 complaint: missing-in-upgrade
 stage: sending
 exercise: tell-every-one
+answers: {where: network, machine: mon-2}
 title: A firewall kept {{prometheus-2}} from {{alertmanager-2}}
 text: >-
   An alert has four ways to an Alertmanager, and one was blocked. Nobody noticed until the upgrade took away the other
@@ -14,7 +17,7 @@ repair:
   - heal: {a: prometheus-2, b: alertmanager-2}
 proof:
   run: >-
-    curl -s 127.0.0.1:9091/metrics | grep '^prometheus_notifications_errors_total.* [1-9]'
+    curl -s 127.0.0.1:9091/api/v1/targets | grep -o '"lastError":"[^,]*,'
   prints: 'alertmanager-2:9093'
 warning: >-
   rate(prometheus_notifications_errors_total[30s]) > 0

@@ -1,6 +1,9 @@
+name: Always muted
+level: 2
 complaint: missing
 stage: routing
-exercise: when-will-it-ring
+answers: {where: route, machine: both}
+change: The time interval of the migration was tidied up.
 title: The route was active only in the past
 text: >-
   The route had `active_time_intervals` instead of `mute_time_intervals`. Outside that one month of 2021, it was
@@ -13,5 +16,6 @@ edits:
     with: active_time_intervals
 proof:
   run: >-
-    curl -s 127.0.0.1:9094/metrics | grep 'suppressed_total.* [1-9]'
-  prints: 'reason="active_time_interval"'
+    amtool --alertmanager.url=http://127.0.0.1:9094 config show | grep -A1 _time_intervals
+  prints: 'active_time_intervals'
+  repaired: 'mute_time_intervals'

@@ -1,6 +1,10 @@
+name: Cluster label
+level: 2
 complaint: silenced
 stage: delivery
 exercise: silence-in-a-split
+answers: {where: cluster, machine: mon-2}
+change: The name of the cluster was shortened.
 title: The Alertmanagers had different cluster labels
 text: >-
   An Alertmanager discards gossip with another `--cluster.label`. So the silence never reached {{alertmanager-2}},
@@ -12,5 +16,6 @@ proof:
   run: >-
     curl -s 127.0.0.1:9094/metrics | grep ^alertmanager_cluster_members
   prints: alertmanager_cluster_members 1
+  repaired: 'alertmanager_cluster_members 2'
 warning: >-
   alertmanager_cluster_members < 2

@@ -1,6 +1,10 @@
+name: Dead Alertmanager
+level: 1
 complaint: missing-in-upgrade
-stage: sending
+stage: servers
 exercise: three-ways-to-leave
+answers: {where: process, machine: mon-2}
+change: A machine got a lower memory limit.
 title: "{{alertmanager-2}} had crashed, and nobody knew"
 text: >-
   Nothing restarted it, and no rule watched it. The upgrade then stopped the only Alertmanager that was left.
@@ -9,7 +13,8 @@ setup: [{kill: alertmanager-2}]
 repair: [{start: alertmanager-2}]
 proof:
   run: >-
-    promtool query instant http://127.0.0.1:9091 'up{instance="alertmanager-2:9093"}'
-  prints: '=> 0'
+    curl -s 127.0.0.1:9091/api/v1/query -d 'query=up{instance="alertmanager-2:9093"}'
+  prints: '"0"]'
+  repaired: '"1"]'
 warning: >-
   up{job="monitoring"} == 0

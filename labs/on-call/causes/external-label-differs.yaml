@@ -1,6 +1,9 @@
+name: External label
+level: 2
 complaint: silenced
 stage: sending
 exercise: one-label-too-many
+answers: {where: labels, machine: mon-2}
 title: "{{prometheus-2}} gave the alert another label"
 text: >-
   Its external label said `prod` instead of `production`. Its alert was therefore a different one, which the silence

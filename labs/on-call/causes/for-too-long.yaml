@@ -1,6 +1,10 @@
+name: Long wait
+level: 1
 complaint: missing
 stage: rule
 exercise: when-will-it-ring
+answers: {where: rule, machine: both}
+change: The rules were made less sensitive.
 title: The alert never got past pending
 text: "The rule had `for: 4m`, which is longer than the outage. Prometheus does not send a pending alert."
 hint: Query `count_over_time(ALERTS[1h])`. Which states did the alert reach? The outage lasts 15 s.

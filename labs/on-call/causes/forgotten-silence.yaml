@@ -1,6 +1,10 @@
+name: Forgotten silence
+level: 1
 complaint: missing
 stage: routing
 exercise: silence-sync
+answers: {where: silence}
+change: The test systems were silenced.
 title: A forgotten silence matched too much
 text: >-
   The silence was meant for test systems, and excluded `prod`. But the real value is `production`, so it muted that,
@@ -8,9 +12,10 @@ text: >-
 hint: Stop {{shop}}, and read the state of its alert on an Alertmanager.
 setup:
   - silence.create: {at: alertmanager-1, matchers: '{team="sales", env!="prod"}', for: 720h, comment: test systems}
+  - wait: 1s # until the peer has it
 repair:
   - silence.expire: {at: alertmanager-1, match: {env: prod}}
 proof:
   run: >-
-    curl -s 127.0.0.1:9094/metrics | grep 'suppressed_total.* [1-9]'
-  prints: 'reason="silence"'
+    amtool --alertmanager.url=http://127.0.0.1:9094 silence query
+  prints: 'env!="prod"'

@@ -1,6 +1,9 @@
+name: Frozen Prometheus
+level: 1
 complaint: missing-in-upgrade
-stage: rule
+stage: servers
 exercise: lose-one-prometheus
+answers: {where: process, machine: mon-2}
 title: "{{prometheus-2}} had been frozen for a while"
 text: >-
   Its process existed, but did nothing. {{prometheus-1}} did all the work, heartbeat included. A pair hides its first
@@ -12,5 +15,6 @@ proof:
   run: >-
     curl -sS -m 3 127.0.0.1:9091/-/healthy
   prints: timed out
+  repaired: 'Healthy'
 warning: >-
   up{job="monitoring"} == 0

@@ -1,6 +1,9 @@
+name: Gossip off
+level: 2
 complaint: silenced
 stage: delivery
 exercise: silence-sync
+answers: {where: cluster, machine: mon-2}
 title: Gossip was switched off on {{alertmanager-2}}
 text: >-
   An empty `--cluster.listen-address` disables the cluster, whatever `--cluster.peer` says. So the silence never
@@ -12,5 +15,6 @@ proof:
   run: >-
     amtool --alertmanager.url=http://127.0.0.1:9094 cluster show
   prints: disabled
+  repaired: 'ready'
 warning: >-
   alertmanager_cluster_members < 2

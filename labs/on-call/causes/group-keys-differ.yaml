@@ -1,6 +1,9 @@
+name: Group keys
+level: 2
 complaint: twice
 stage: routing
 exercise: half-a-reload
+answers: {where: route, machine: mon-2}
 title: The two Alertmanagers had different group keys
 text: >-
   Both routes matched the alert, but their matchers were written differently. The matchers are part of the group key,

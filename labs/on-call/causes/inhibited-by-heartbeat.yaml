@@ -1,6 +1,9 @@
+name: Inhibited by the heartbeat
+level: 2
 complaint: missing
 stage: routing
 exercise: rolling-upgrade
+answers: {where: route, machine: both}
 title: The heartbeat inhibited every alert
 text: >-
   Watchdog always fires, and matched the source of the inhibition rule. `equal: [site]` was no limit: a label that
@@ -13,5 +16,7 @@ edits:
     with: 'severity!~"warning|critical"'
 proof:
   run: >-
-    curl -s 127.0.0.1:9094/metrics | grep 'suppressed_total.* [1-9]'
-  prints: 'reason="inhibition"'
+    t=T$(date +%s); amtool --alertmanager.url=http://127.0.0.1:9094 alert add $t severity=warning;
+    amtool --alertmanager.url=http://127.0.0.1:9094 alert query --active --inhibited $t
+  prints: 'suppressed'
+  repaired: 'active'

@@ -1,6 +1,10 @@
+name: Renamed job
+level: 1
 complaint: missing
 stage: rule
 exercise: watch-the-watchers
+answers: {where: [scrape, rule], machine: both}
+change: The jobs got more specific names.
 title: The rule asks for a job that was renamed
 text: >-
   The job got a new name, and the rule kept the old one. A selector that finds no series is no error, so the rule
@@ -13,7 +17,8 @@ edits:
     with: 'job_name: shop-web'
 proof:
   run: >-
-    promtool query instant http://127.0.0.1:9091 'up{instance="shop:8080"}'
-  prints: 'job="shop-web"'
+    curl -s 127.0.0.1:9091/api/v1/targets | grep -o '"scrapePool":"[^,]*'
+  prints: '"shop-web"'
+  repaired: '"shop"'
 warning: >-
   absent(up{job="shop"})

@@ -1,6 +1,9 @@
+name: Not reloaded
+level: 1
 complaint: missing
 stage: rule
 exercise: half-a-reload
+answers: {where: rule, machine: both}
 title: The corrected rule was never reloaded
 text: >-
   The files were right, but both servers still ran an older rule with another job. Prometheus reads its files only at
@@ -19,5 +22,5 @@ repair: [{reload: prometheus-1}, {reload: prometheus-2}]
 prevention: No metric compares a file with what is loaded. A deployment must reload, and check that it worked.
 proof:
   run: >-
-    curl -s 127.0.0.1:9091/api/v1/rules | grep -o shop-v1
-  prints: shop-v1
+    curl -s 127.0.0.1:9091/api/v1/rules | grep -o '"query":"[^,]*'
+  prints: 'shop-v1'

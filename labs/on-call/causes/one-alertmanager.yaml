@@ -1,6 +1,9 @@
+name: One Alertmanager
+level: 1
 complaint: missing-in-upgrade
 stage: sending
 exercise: tell-every-one
+answers: {where: sending, machine: both}
 title: Prometheus knew only {{alertmanager-1}}
 text: >-
   Gossip shares silences and the notification log, but no alerts. So {{alertmanager-2}} never had the alert. Each
@@ -15,5 +18,6 @@ proof:
   run: >-
     curl -s 127.0.0.1:9091/metrics | grep ^prometheus_notifications_alertmanagers
   prints: discovered 1
+  repaired: 'discovered 2'
 warning: >-
   prometheus_notifications_alertmanagers_discovered < 2

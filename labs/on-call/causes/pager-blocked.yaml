@@ -1,6 +1,9 @@
+name: Pager blocked
+level: 2
 complaint: missing-in-upgrade
 stage: delivery
 exercise: ill-pager
+answers: {where: network, machine: mon-2}
 title: A firewall kept {{alertmanager-2}} from the pager
 text: >-
   Only {{mon-1}} was allowed to reach the pager. As long as {{alertmanager-1}} ran, each page still arrived.
@@ -12,7 +15,9 @@ repair:
   - heal: {a: alertmanager-2, b: pager}
 proof:
   run: >-
-    curl -s 127.0.0.1:9094/metrics | grep 'requests_failed_total.* [1-9]'
-  prints: 'integration="webhook"'
+    t=T$(date +%s); amtool --alertmanager.url=http://127.0.0.1:9094 alert add $t severity=critical; sleep 5;
+    curl -s 127.0.0.1:5001/api/notifications | grep -q $t && echo arrived || echo lost
+  prints: 'lost'
+  repaired: 'arrived'
 warning: >-
   increase(alertmanager_notification_requests_failed_total[10m]) > 0

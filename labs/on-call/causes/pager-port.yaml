@@ -1,6 +1,10 @@
+name: Wrong port
+level: 1
 complaint: missing
 stage: delivery
 exercise: ill-pager
+answers: {where: receiver, machine: both}
+change: The addresses of the receivers were updated.
 title: The receiver had a wrong port
 text: >-
   The pager listens on port 8080, so every request was refused. The heartbeat uses another receiver, and proves
@@ -13,7 +17,9 @@ edits:
     with: 'pager:8008'
 proof:
   run: >-
-    curl -s 127.0.0.1:9094/metrics | grep 'requests_failed_total.* [1-9]'
-  prints: 'integration="webhook"'
+    t=T$(date +%s); amtool --alertmanager.url=http://127.0.0.1:9094 alert add $t severity=critical; sleep 5;
+    curl -s 127.0.0.1:5001/api/notifications | grep -q $t && echo arrived || echo lost
+  prints: 'lost'
+  repaired: 'arrived'
 warning: >-
   increase(alertmanager_notification_requests_failed_total[10m]) > 0

@@ -1,6 +1,10 @@
+name: Path prefix
+level: 2
 complaint: missing-in-upgrade
 stage: sending
 exercise: tell-every-one
+answers: {where: sending, machine: mon-2}
+change: A proxy was taken out of service.
 title: "{{prometheus-2}} sent its alerts to a wrong path"
 text: >-
   Its `path_prefix` belonged to a proxy that is gone, so each request got a 404. {{prometheus-1}} hid that, and kept

@@ -1,6 +1,10 @@
+name: Replica label
+level: 1
 complaint: twice
 stage: sending
 exercise: one-label-too-many
+answers: {where: labels, machine: both}
+change: The relabeling was copied from another cluster.
 title: The label replica made two alerts of one
 text: >-
   `labeldrop` looked for another name, so `replica` stayed on the alerts. Alertmanager merges only alerts whose labels

@@ -1,6 +1,9 @@
+name: Shadowed route
+level: 1
 complaint: missing
 stage: routing
-exercise: build-a-pair
+answers: {where: route, machine: both}
+change: Another team asked for its alerts in the chat.
 title: An earlier route took the alert to the chat
 text: >-
   The route for the team {{sales}} stands above the one for the pager. The first matching route wins, unless it has
@@ -13,5 +16,7 @@ edits:
     with: data|sales|qa
 proof:
   run: >-
-    amtool --alertmanager.url=http://127.0.0.1:9094 config show | grep -B2 team=
-  prints: data|sales
+    amtool --alertmanager.url=http://127.0.0.1:9094 config show | sed -E '/^(global|receivers):/,/^(route|t)/{/^ /d}'
+    | amtool config routes test --config.file=/dev/stdin team=sales severity=critical
+  prints: 'chat'
+  repaired: 'pager'

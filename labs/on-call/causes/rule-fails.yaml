@@ -1,6 +1,8 @@
+name: Failing rule
+level: 2
 complaint: missing
 stage: rule
-exercise: watch-the-watchers
+answers: {where: rule, machine: both}
 title: Each evaluation of the rule failed
 text: >-
   The rule joins with a selector that must find one series, but a pair has two. The file loads, and the error comes

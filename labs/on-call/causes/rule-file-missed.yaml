@@ -1,6 +1,8 @@
+name: Missed rule file
+level: 1
 complaint: missing
 stage: rule
-exercise: watchdog
+answers: {where: rule, machine: both}
 title: The file with the rule was never loaded
 text: >-
   `rule_files` named `apps.yaml`, but the file is `apps.yml`. A pattern that matches no file is no error. The
@@ -15,5 +17,6 @@ proof:
   run: >-
     curl -s 127.0.0.1:9091/api/v1/rules | grep -c ShopDown
   prints: '0'
+  repaired: '1'
 warning: >-
   absent(prometheus_rule_group_rules{rule_group=~".*;apps"})

@@ -1,6 +1,9 @@
+name: Rule needs the app
+level: 2
 complaint: resolved
 stage: rule
-exercise: false-all-clear
+answers: {where: rule, machine: both}
+change: An alert was limited to apps that have traffic.
 title: The rule needed a metric of the failed app
 text: >-
   A target that is down delivers no metrics. When its last sample had left the range, the rule found nothing, and the
@@ -14,5 +17,5 @@ edits:
 setup: [{wait: 2s}] # until both servers have seen it up
 proof:
   run: >-
-    curl -s 127.0.0.1:9091/api/v1/rules | grep -o 'max_over_time([^)]*)'
+    curl -s 127.0.0.1:9091/api/v1/rules | grep -o '"query":"[^,]*'
   prints: 'http_requests_total[13s]'

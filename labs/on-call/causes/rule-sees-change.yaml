@@ -1,6 +1,8 @@
+name: Rule sees a change
+level: 2
 complaint: resolved
 stage: rule
-exercise: two-opinions
+answers: {where: rule, machine: both}
 title: The rule saw only the start of the outage
 text: >-
   It required a change of `up` within 12 s. Once the outage was older, the rule was no longer true. “Resolved” means
@@ -14,5 +16,5 @@ edits:
 setup: [{wait: 2s}] # until both servers have seen it up
 proof:
   run: >-
-    curl -s 127.0.0.1:9091/api/v1/rules | grep -o 'changes([^)]*)'
+    curl -s 127.0.0.1:9091/api/v1/rules | grep -o '"query":"[^,]*'
   prints: 'changes(up[12s])'

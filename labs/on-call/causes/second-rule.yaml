@@ -1,6 +1,10 @@
+name: Second rule
+level: 2
 complaint: silenced
 stage: rule
 exercise: silence-sync
+answers: {where: [rule, silence], machine: both}
+change: A general rule from a template was added.
 title: A second rule paged for the same outage
 text: TargetMissing also covers {{shop}}. The silence named only {{ShopDown}}, so it did not match that alert.
 hint: Compare the labels of the first page with the matchers of the silence.
@@ -11,5 +15,5 @@ edits:
     with: "severity: none\n\n      - alert: TargetMissing\n        expr: up{job!~\"monitoring|wiki\"} < 1\n        for: 4s\n        labels:\n          severity: critical"
 proof:
   run: >-
-    promtool query instant http://127.0.0.1:9091 'count_over_time(ALERTS[1h])'
+    curl -s 127.0.0.1:9091/api/v1/rules | grep -o '"name":"[A-Z][A-Za-z]*'
   prints: 'TargetMissing'

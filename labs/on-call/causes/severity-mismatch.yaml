@@ -1,6 +1,8 @@
+name: Capital letter
+level: 1
 complaint: missing
-stage: routing
-exercise: build-a-pair
+stage: rule
+answers: {where: [rule, route], machine: both}
 title: No route matched the alert's severity
 text: >-
   The rule said `Critical`, and the route `critical`. Matchers are case-sensitive, so the alert went to the default
@@ -13,7 +15,8 @@ edits:
     with: 'severity: Critical'
 proof:
   run: >-
-    promtool query instant http://127.0.0.1:9091 'count_over_time(ALERTS[1h])'
-  prints: 'severity="Critical"'
+    curl -s 127.0.0.1:9091/api/v1/rules | grep -o '"severity":"[A-Za-z]*"'
+  prints: '"Critical"'
+  repaired: '"critical"'
 warning: >-
   count_over_time(ALERTS{severity!~"critical|warning|none"}[1h])

@@ -1,6 +1,9 @@
+name: Dropped target
+level: 2
 complaint: resolved-in-upgrade
 stage: rule
 exercise: two-opinions
+answers: {where: scrape, machine: mon-2}
 title: "{{prometheus-2}} did not scrape {{shop}}"
 text: >-
   Its `relabel_configs` dropped the target, because a regular expression must match the whole address. When

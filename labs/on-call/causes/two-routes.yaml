@@ -1,6 +1,10 @@
+name: Two routes
+level: 2
 complaint: twice
 stage: routing
 exercise: name-the-cause
+answers: {where: route, machine: both}
+change: A team got a route of its own.
 title: Two routes led to the pager
 text: >-
   The route of the team has `continue: true`, so the alert also took the next one. Each route has its own group, and
@@ -13,5 +17,7 @@ edits:
     with: "    - matchers: [team=\"sales\"]\n      receiver: pager\n      continue: true\n    - matchers: [team=~"
 proof:
   run: >-
-    amtool --alertmanager.url=http://127.0.0.1:9094 config show | grep -B3 'continue: true'
-  prints: 'receiver: pager'
+    amtool --alertmanager.url=http://127.0.0.1:9094 config show | sed -E '/^(global|receivers):/,/^(route|t)/{/^ /d}'
+    | amtool config routes test --config.file=/dev/stdin team=sales severity=critical
+  prints: 'pager,pager'
+  repaired: 'pager'

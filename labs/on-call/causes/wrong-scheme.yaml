@@ -1,6 +1,9 @@
+name: Wrong scheme
+level: 2
 complaint: resolved-in-upgrade
 stage: sending
 exercise: false-all-clear
+answers: {where: sending, machine: mon-2}
 title: No alert of {{prometheus-2}} ever arrived
 text: >-
   It spoke HTTPS to Alertmanagers that serve plain HTTP. When {{prometheus-1}} stopped, nobody renewed the alert, and

@@ -1,11 +1,13 @@
 // Tests an incident in the window: what is closed, the pages with real evidence, and the debrief.
 
 #include "app/lab_window.h"
+#include "common/progress/incident_board.h"
 #include "gui/inspector/pages/log_page.h"
 #include "gui/inspector/pages/metrics_page.h"
 #include "gui/inspector/panel/inspector_panel.h"
 #include "gui/kit/widgets/tab_strip.h"
 #include "gui/learn/course/course_progress.h"
+#include "gui/learn/guide/pager_card.h"
 #include "gui/shell/clusters/lab_drill.h"
 #include "gui/shell/clusters/lab_export.h"
 #include "gui/views/events/event_model.h"
@@ -76,11 +78,27 @@ private Q_SLOTS:
         lab.pictures("on-call");
 
         controller.perform({.fault = "heal", .node = "alertmanager-1", .otherNode = "alertmanager-2"});
-        controller.play();
-        QVERIFY(halab::test::Student(lab.window()).hurryUntil([&] { return lab.page().snapshot()->guide.finished; }));
-        QVERIFY(waitFor([&] { return lab.page().findChild<QPushButton*>("variationPlay") != nullptr; }));
-        lab.page().findChild<QPushButton*>("variationPlay")->click();
+        lab.page().findChild<QPushButton*>("incidentPlay")->click();
+        const auto* pager = lab.page().findChild<halab::app::PagerCard*>("incidentPager");
+        QVERIFY(pager->accessibleDescription().contains("2 pages"));
+        const QSignalSpy ringing(pager->findChild<QVariantAnimation*>(), &QVariantAnimation::stateChanged);
+        halab::test::Student student(lab.window());
+        QVERIFY(student.hurryUntil([&] { return pager->accessibleDescription().contains("1 page"); }));
+        QVERIFY(!ringing.isEmpty());
+        lab.picture("on-call-ringing");
+        QVERIFY(
+            student.hurryUntil([&] { return lab.page().findChild<QAbstractButton*>("choice:network") != nullptr; }));
+        lab.pictures("on-call-question");
+        for (const char* choice : {"choice:network", "choice:both"})
+            lab.page().findChild<QAbstractButton*>(choice)->click();
+        QVERIFY(waitFor([&] { return lab.page().findChild<QWidget*>("incidentBoard") != nullptr; }));
+        QVERIFY(lab.page().findChild<QLabel*>("incidentHeading")->text().startsWith("Solved"));
+        QVERIFY(lab.page().findChild<QWidget*>("pagerAfter")->accessibleDescription().contains("1 page"));
+        QCOMPARE(lab.page().findChild<QWidget*>("incidentNext")->property("kind"), "primary");
+        QCOMPARE(lab.page().findChild<QWidget*>("finishNext")->property("kind"), "link");
         lab.pictures("on-call-debrief");
+        lab.page().findChild<QPushButton*>("incidentReplay")->click();
+        QVERIFY(waitFor([&] { return lab.page().findChild<QPushButton*>("variationPlay") != nullptr; }));
         QCOMPARE(lab.window().labOpener().nextExercise().value_or(halab::app::LabInfo()).id, "split-brain");
 
         const auto file = toJson(halab::app::loadCourseProgress());
@@ -90,6 +108,7 @@ private Q_SLOTS:
         importCourseProgress(halab::app::parseCourseProgress(file).value());
         QCOMPARE(halab::app::LabProgress::load("on-call").solvedCauses,
             (QMap<QString, int>{{"gossip-blocked", 0}, {"other", 2}}));
+        QCOMPARE(halab::app::LabProgress::load("on-call").causeSeconds.keys(), QStringList{"gossip-blocked"});
     }
 
     static void startsOverWithTheSameIncidentAndDrawsAnother()
@@ -101,8 +120,11 @@ private Q_SLOTS:
                 : "";
         };
         lab.window().findChild<QPushButton*>("takeIncident")->click();
+        lab.pictures("on-call-board");
+        lab.window().findChild<QAbstractButton*>("incidentTile:1")->click();
         const auto first = shownCause();
-        QVERIFY(!first.empty());
+        QCOMPARE(
+            first, halab::app::loadIncidentBoard(halab::test::onCallFolder(), "on-call").levels[0].tiles[0].causeId);
         lab.pictures("on-call-small");
         lab.page().restart();
         QCOMPARE(shownCause(), first);

@@ -14,6 +14,7 @@
 #include "gui/teach/classroom/student/class_strip.h"
 #include "gui/teach/classroom/student/student_session.h"
 #include "gui/teach/classroom/web_build_notice.h"
+#include "support/incidents.h"
 #include "support/real_time.h"
 #include "support/teachers_lab.h"
 
@@ -372,6 +373,38 @@ private Q_SLOTS:
         QCOMPARE(seats.at(2).results.at("own.shared").progress.points, 0);
         QVERIFY(seats.at(1).name == "Anna" && seats.at(1).progress.points == 40);
         QVERIFY(annaWindow.window().teaching().studentSession()->isInClass());
+    }
+
+    static void everybodyGetsTheTeachersIncident()
+    {
+        const auto number = test::incidentWith("gossip-blocked");
+        LabWindow teacherWindow;
+        Student teacher(teacherWindow.window());
+        teacherWindow.window().labOpener().open(QStringLiteral("on-call"), {.seed = number});
+        QVERIFY(teacher.waitFor([&] { return teacherWindow.page().snapshot() != nullptr; }));
+        teacherWindow.window().teaching().openClass();
+        confirmOpenClassDialog(teacher);
+        auto& desk = *teacherWindow.window().findChild<ClassHost*>();
+        QCOMPARE(desk.roster().task().incident, number);
+        QVERIFY(labelText(teacher, "incidentCause").startsWith(u"A firewall blocked the gossip port"));
+        QVERIFY(desk.lesson().steps.front().hints.last().startsWith(u"A firewall is at work"));
+
+        LabWindow annaWindow;
+        Student anna(annaWindow.window());
+        join(annaWindow, desk, "Anna"); // a lab of HA Lab opens without a question
+        const auto& seats = desk.roster().seats();
+        const auto isInClassIncident = [&] {
+            return seats.contains(1) && seats.at(1).progress.lab == desk.roster().task().lab &&
+                annaWindow.page().snapshot() && annaWindow.page().snapshot()->seed == desk.roster().task().incident;
+        };
+        QVERIFY2(anna.waitFor(isInClassIncident), anna.story());
+        teacherWindow.picture(QStringLiteral("class-incident"));
+
+        annaWindow.window().labOpener().open(QStringLiteral("on-call"), {.seed = number + 1});
+        QVERIFY(anna.waitFor([&] { return seats.at(1).progress.lab == "on-call." + std::to_string(number + 1); }));
+        teacherWindow.window().teaching().beginExercise(*teacherWindow.window().labOpener().list().find("on-call"));
+        QVERIFY(desk.roster().task().incident != number);
+        QVERIFY2(anna.waitFor(isInClassIncident), anna.story());
     }
 
     void loadsSeatSavedByOlderVersion()

@@ -1,91 +1,24 @@
-// Plays the incidents of the lab on-call in simulation, with right, lazy and half repairs.
+// Plays the incidents of the lab on-call in simulation, and loads its causes. lab.incident_verdict tries repairs.
 
+#include "base/clock_text.h"
+#include "exercise/incident_report.h"
+#include "lab/course/incident_repairs.h"
 #include "lab/loading/lab_bundle.h"
 #include "lab/pilot/variation_run.h"
 #include "lab/recording/recorder.h"
 #include "lab/recording/regrader.h"
 #include "lab/support.h"
-#include "support/forked.h"
 #include "support/incidents.h"
 #include "support/registry.h"
 
 using namespace std::chrono_literals;
+namespace it = halab::test::incident;
 namespace lt = halab::test::lab;
 
 class OnCallTest : public QObject {
     Q_OBJECT
 
     using Session = halab::lab::Session;
-    using Repair = std::function<void(Session&)>;
-
-    static std::unique_ptr<Session> open(std::uint64_t number, bool records = false)
-    {
-        auto session = Session::open({.labFolder = halab::test::onCallFolder(),
-                                         .runtime = "simulated",
-                                         .seed = number,
-                                         .headless = true,
-                                         .records = records})
-                           .value();
-        session->world().runUntil([&] { return session->runner().isReady(); }, 5min);
-        return session;
-    }
-
-    static void pass(Session& session, halab::Duration time)
-    {
-        session.world().runUntil([] { return false; }, time);
-    }
-
-    /// Presses the button, and returns true if the incident is solved.
-    static bool repeatOutage(Session& session)
-    {
-        if (!session.play())
-            qFatal("%s", lt::describe(session).data());
-        pass(session, 11s); // the verdicts of an earlier try last until the outage starts
-        const auto& runner = session.runner();
-        session.world().runUntil([&] { return runner.isFinished() || runner.hasFailed(); }, 40s);
-        return runner.isFinished();
-    }
-
-    /// Sets a value in a file of both servers of a program, or only of those with these numbers, and reloads them.
-    static Repair edit(const std::string& program, const std::string& file, const std::string& path,
-        const std::string& value, const std::string& servers = "12")
-    {
-        return [=](Session& session) {
-            for (const char server : servers) {
-                const auto node = program + '-' + server;
-                QVERIFY(session.perform({.fault = "config.set",
-                                            .node = node,
-                                            .otherNode = {},
-                                            .file = "/etc/" + program + '/' + file,
-                                            .path = path,
-                                            .text = value},
-                    halab::lab::Actor::Student));
-                (void)lt::act(session, "reload", node); // the cause may be that it is down
-            }
-        };
-    }
-
-    static void muteEverything(Session& session)
-    {
-        halab::http::Request request;
-        request.method = "POST";
-        request.path = "/api/v2/silences";
-        request.headers = {{"Content-Type", "application/json"}};
-        request.body = R"({"matchers": [{"name": "alertname", "value": ".+", "isRegex": true}], "createdBy": "me",
-            "comment": "quiet", "startsAt": "2000-01-01T00:00:00Z", "endsAt": "2200-01-01T00:00:00Z"})";
-        int accepted = 0;
-        for (const char* node : {"alertmanager-1", "alertmanager-2"})
-            session.request(
-                node, request, 500ms, [&](const auto& response) { accepted += response && response->status == 200; });
-        pass(session, 1s);
-        QVERIFY(accepted > 0);
-    }
-
-    static void removeReplica(Session& session)
-    {
-        for (const char* node : {"prometheus-2", "alertmanager-2"})
-            (void)lt::act(session, "kill", session.exercise().values.at(node));
-    }
 
     /// Returns everything that a view can draw of the cluster and of the guide, with the app's name removed.
     static QString describeViews(Session& session)
@@ -112,12 +45,15 @@ class OnCallTest : public QObject {
         return lines.join(u'\n');
     }
 
-    static halab::Result<halab::lab::Exercise> loadWithCause(const std::string& cause)
+    static halab::Result<halab::lab::Exercise> loadWithCause(
+        const std::string& cause, const std::string& appName = "shop")
     {
         auto files = halab::lab::layoutOf(halab::lab::recordedLabOf(halab::test::loadIncident(1)));
+        auto& lab = files.at("labs/on-call/lab.yaml");
+        lab = lt::with(lab, "[shop, ShopDown, sales]", '[' + appName + ", ShopDown, sales]");
         files["labs/on-call/causes/mine.yaml"] = cause;
         auto causes = halab::test::onCallCauses();
-        causes.push_back({.id = "mine", .exercise = {}});
+        causes.push_back({.id = "mine"});
         const auto world = halab::makeSimulatedWorld();
         auto& host = world->addHost({.name = "desk", .publishedPorts = {}, .mountedFiles = files});
         return halab::lab::loadExercise(
@@ -135,18 +71,28 @@ private Q_SLOTS:
     static void hasEnoughCausesAndVariesThem()
     {
         std::map<std::string, int> complaints;
-        std::set<std::string> names;
+        std::map<int, int> levels;
+        std::set<std::string> names, topologies;
         for (const auto& exercise :
             halab::lab::loadEachCause(halab::makeMachineHost()->host().disk(), halab::test::onCallFolder())) {
             QVERIFY2(exercise, exercise ? "" : exercise.error().toString().c_str());
             ++complaints[halab::test::statedComplaint(*exercise)];
             names.insert(exercise->values.at("shop") + exercise->values.at("mon-1"));
-            QVERIFY(halab::test::guidedLabs().contains(exercise->incident->cause.exercise.c_str()));
+            ++levels[exercise->incident->cause.level];
+            topologies.insert(exercise->nodes.back().name);
+            const auto& incident = *exercise->incident;
+            QVERIFY(
+                incident.cause.exercise.empty() || halab::test::guidedLabs().contains(incident.cause.exercise.c_str()));
+            QVERIFY(!incident.answers.empty());
+            QCOMPARE(incident.faults.size(), incident.cause.level == 3 ? 2 : 1);
+            QCOMPARE(incident.recentChanges.size(), incident.cause.level == 3 ? 7 : 0);
             for (const std::string program : {"prometheus", "alertmanager"})
                 for (const auto& [path, text] : exercise->node(program + "-1")->files)
                     QVERIFY(path.ends_with("heartbeat.yml") || text != exercise->node(program + "-2")->files.at(path));
         }
-        QVERIFY(halab::test::onCallCauses().size() >= 24);
+        QVERIFY(halab::test::onCallCauses().size() >= 41);
+        QCOMPARE(levels.size(), 3);
+        QVERIFY(topologies.size() > 2);
         QVERIFY(complaints["missing"] >= 10);
         QCOMPARE(complaints.size(), 4);
         QVERIFY(names.size() > 5);
@@ -156,68 +102,92 @@ private Q_SLOTS:
     static void complaintHappensUnseenAndRepairPasses()
     {
         QFETCH(const quint64, number);
-        static const auto viewsOfAnother = [] {
-            const auto other = open(1);
-            pass(*other, 1s);
-            return describeViews(*other);
-        }();
-        const auto session = open(number);
+        const auto viewsOf = [](std::uint64_t other) {
+            const auto session = it::open(other);
+            it::pass(*session, 1s);
+            return describeViews(*session);
+        };
+        // A cause must look like another one with the same nodes.
+        static const std::map<std::string, QString> viewsByLastNode{{"heartbeat", viewsOf(1)},
+            {"balancer", viewsOf(halab::test::incidentWith("balancer"))},
+            {"gateway", viewsOf(halab::test::incidentWith("token-revoked"))},
+            {"alertmanager-3", viewsOf(halab::test::incidentWith("third-alone"))}};
+        const auto session = it::open(number);
         QCOMPARE(
             halab::test::findComplaint(*session).c_str(), halab::test::statedComplaint(session->exercise()).c_str());
-        pass(*session, 1s + number * 137 % 6000 * 1ms);
-        QCOMPARE(describeViews(*session), viewsOfAnother);
+        it::pass(*session, 1s + number * 137 % 6000 * 1ms);
+        QCOMPARE(describeViews(*session), viewsByLastNode.at(session->exercise().nodes.back().name));
         QVERIFY2(lt::playSolved(*session, 1min), lt::describe(*session).constData());
-        QVERIFY(
-            session->snapshot().guide.finishText.find(session->exercise().incident->proofCommand) != std::string::npos);
+        const auto guide = session->snapshot().guide;
+        QVERIFY(guide.finishText.find(session->exercise().incident->faults.back().proofCommand) != std::string::npos);
+        QVERIFY(!guide.incident->report->labRepair.isEmpty());
     }
 
-    static void lazyRepairsFail_data() { halab::test::addCauseRows(true); }
-    static void lazyRepairsFail()
+    static void complaintHasTheTimesOfTheLogs()
     {
-        QFETCH(const quint64, number);
-        const std::map<std::string, Repair> repairs{{"muting", muteEverything}, {"no replica", removeReplica},
-            {"no rule", edit("prometheus", "apps.yml", {}, "groups: []\n")}};
-        const auto session = open(number);
-        for (const auto& repair : repairs)
-            halab::test::verifyInFork([&] {
-                repair.second(*session);
-                QVERIFY2(!repeatOutage(*session), repair.first.c_str());
-            });
-        QVERIFY2(!repeatOutage(*session), "no repair");
-        pass(*session, 30s);
-        QVERIFY2(lt::playSolved(*session, 1min), lt::describe(*session).constData());
+        const auto session = it::open(halab::test::incidentWith("two-routes"));
+        const auto text = session->snapshot().guide.steps.front().text;
+        const auto& events = session->runner().evidence().events();
+        const auto isPager = [](const halab::Event& event) { return event.node == "pager"; };
+        for (const auto* event : {&events.of(halab::kind::nodeStopped).back(),
+                 &events.of(halab::kind::nodeStarted).back(), events.last(halab::kind::log, isPager)})
+            QVERIFY2(
+                text.find(halab::formatClock(event->at - session->startedAt(), {.decimals = 1})) != std::string::npos,
+                text.c_str());
     }
 
-    static void judgesOtherRepairsByTheirEffect()
+    static void debriefComparesBothRepairs()
     {
-        const auto route = [](const char* path, const char* value, const char* servers) {
-            return edit("alertmanager", "alertmanager.yml", path, value, servers);
+        const auto session = it::open(halab::test::incidentWith("for-too-long"));
+        it::edit("prometheus", "apps.yml", "groups.0.rules.0.for", "2s")(*session);
+        const auto pressed = session->world().now();
+        QVERIFY(it::repeatOutage(*session));
+        const auto report = *session->snapshot().guide.incident->report;
+        const auto hunk = [](const char* added) {
+            return std::vector<halab::lab::RepairHunk>{{.location = "apps.yml, line 6",
+                .nodes = {"prometheus-1", "prometheus-2"},
+                .removed = {"for: 4m"},
+                .added = {added}}};
         };
-        const Repair cutFromPager = [](Session& session) {
-            QVERIFY(lt::setLink(session, "alertmanager-2", "pager", {.cut = true}));
-        };
-        const std::vector<std::tuple<std::string, Repair, bool>> cases{
-            {"severity-mismatch", route("route.routes.2.matchers.0", R"(severity=~"(?i)critical")", "12"), true},
-            {"route-shadowed", route("route.routes.1.receiver", "pager", "12"), true},
-            {"route-shadowed", route("route.routes.1.receiver", "pager", "1"), false},
-            {"for-too-long", edit("prometheus", "apps.yml", "groups.0.rules.0.for", "0s"), true},
-            {"for-too-long", edit("prometheus", "apps.yml", "groups.0.rules.0.for", "4s", "2"), false},
-            {"replica-label", edit("prometheus", "prometheus.yml", "global.external_labels.replica", "both"), true},
-            {"peer-port", route("route.routes.2.receiver", "chat", "2"), false},
-            {"peer-port", cutFromPager, false},
-        };
-        for (const auto& [cause, repair, passes] : cases) {
-            const auto session = open(halab::test::incidentWith(cause));
-            repair(*session);
-            QVERIFY2(repeatOutage(*session) == passes, QByteArray(cause.c_str() + lt::describe(*session)).constData());
+        QCOMPARE(report.ownRepair.hunks, hunk("for: 2s"));
+        QCOMPARE(report.labRepair.hunks, hunk("for: 4s"));
+        QCOMPARE(report.ownRepair.commands.size(), 2);
+        QVERIFY(report.latestTry->start - pressed < 3s);
+        QCOMPARE(report.firstOutage.pageCount(), 0);
+        QCOMPARE(report.latestTry->pageCount(), 1);
+    }
+
+    static void linkedExercisesTeachTheirCauses()
+    {
+        const std::map<std::string, std::string> subjects{{"alert-dropped", "alert_relabel_configs"},
+            {"alerts-blocked", "every Alertmanager"}, {"alerts-to-gossip-port", "every Alertmanager"},
+            {"balancer", "load balancer"}, {"cluster-label", "split"}, {"dead-alertmanager", "killed"},
+            {"early-reminder", "repeat_interval"}, {"external-label-differs", "external"}, {"for-too-long", "pending"},
+            {"forgotten-silence", "expire"}, {"frozen-prometheus", "watch each other"}, {"gossip-blocked", "gossip"},
+            {"gossip-off", "gossip"}, {"group-keys-differ", "group key"}, {"inhibited-by-heartbeat", "inhibit"},
+            {"inhibition-reversed", "inhibit"}, {"job-renamed", "absent("}, {"not-reloaded", "reload"},
+            {"one-alertmanager", "every Alertmanager"}, {"pager-blocked", "fails"}, {"pager-port", "fails"},
+            {"path-prefix", "every Alertmanager"}, {"peer-port", "--cluster.peer"}, {"reload-failed", "refused"},
+            {"replica-label", "replica"}, {"second-rule", "matcher"}, {"slow-pager", "peer timeout"},
+            {"target-dropped", "disagree"}, {"third-alone", "--cluster.peer"}, {"token-revoked", "fails"},
+            {"two-routes", "routes"}, {"udp-blocked", "UDP"}, {"wrong-scheme", "expire"}};
+        QStringList unrelated;
+        for (const auto& cause : halab::test::onCallCauses()) {
+            if (cause.exercise.empty())
+                continue;
+            const auto text = halab::makeMachineHost()->host().disk().read(
+                lt::sourceFolder() + "/labs/" + cause.exercise + "/lab.yaml");
+            if (!subjects.contains(cause.id) || text.value().find(subjects.at(cause.id)) == std::string::npos)
+                unrelated << cause.id.c_str();
         }
+        QCOMPARE(unrelated.join(u' '), "");
     }
 
-    static void hintsNarrowOneStageAtATime()
+    static void hintsNameTheStageAndThenAMethod()
     {
-        const auto session = open(halab::test::incidentWith("route-shadowed"));
+        const auto session = it::open(halab::test::incidentWith("route-shadowed"));
         std::size_t index = 0;
-        for (const char* start : {"The rules are not", "Sending is not", "Look at the routing", "Take the labels"}) {
+        for (const char* start : {"Look at the routing", "Take the labels"}) {
             QCOMPARE(session->snapshot().guide.steps.front().hints.size(), index + 1);
             QVERIFY(session->showHint(index));
             QVERIFY(session->snapshot().guide.steps.front().hints[index++].text.starts_with(start));
@@ -234,10 +204,10 @@ private Q_SLOTS:
         QVERIFY2(replay.summary.starts_with("2 notifications"), replay.summary.c_str());
         QVERIFY(std::ranges::any_of(replay.frames.back()->links, &halab::lab::LinkView::cut));
 
-        const auto session = open(number, true);
+        const auto session = it::open({.seed = number, .headless = true, .records = true});
         QVERIFY(session->perform(
             {.fault = "heal", .node = "alertmanager-1", .otherNode = "alertmanager-2"}, halab::lab::Actor::Student));
-        QVERIFY(repeatOutage(*session));
+        QVERIFY(it::repeatOutage(*session));
         const auto recording = halab::lab::readRecording(session->recording({}).value()).value();
         const auto regrader = halab::lab::Regrader::create(recording).value();
         regrader->finish();
@@ -246,10 +216,32 @@ private Q_SLOTS:
         QVERIFY(halab::lab::LabBundle::read(halab::makeMachineHost()->host().disk(), halab::test::onCallFolder()));
     }
 
+    static void numbersOfRelease15KeepTheirIncidents()
+    {
+        const std::map<std::uint64_t, std::string> released{{21307, "gossip-blocked"}, {24680, "path-prefix"},
+            {33851, "dead-alertmanager"}, {39157, "gossip-off"}, {47112, "two-routes"}, {58264, "forgotten-silence"},
+            {60419, "rule-needs-app"}, {72990, "for-too-long"}, {90311, "rule-fails"}};
+        for (const auto& [number, cause] : released)
+            QCOMPARE(halab::test::loadIncident(number).incident->cause.id, cause);
+        std::set<std::string> causes;
+        for (std::uint64_t number = 99'999; number > 100; number -= 97)
+            causes.insert(halab::lab::selectCause(halab::test::onCallCauses(), number).id);
+        QCOMPARE(causes.size(), 33);
+    }
+
+    static void acceptsOrReportsAnyName()
+    {
+        for (const char* name : {"steps", "incidents", "topology", "nodes", "kind", "target", "play", "checks",
+                 "outage", "stop", "files", "complaint", "edits", "at", "where", "diagnose"}) {
+            const auto exercise = loadWithCause(lt::with(manualsCause(), "{{shop}}", "it"), name);
+            QVERIFY2(exercise || exercise.error().line > 0, name);
+        }
+    }
+
     static void newCauseTakesOnlyItsShareOfTheNumbers()
     {
         auto causes = halab::test::onCallCauses();
-        causes.push_back({.id = "mine", .exercise = {}});
+        causes.push_back({.id = "mine"});
         int taken = 0;
         for (std::uint64_t number = 1; number <= 1000; ++number) {
             const auto id = halab::lab::selectCause(causes, number).id;
@@ -272,7 +264,12 @@ private Q_SLOTS:
     {
         const std::vector<std::array<std::string, 3>> cases{
             {"complaint: missing", "complaint: late", "must be one of: missing,"},
-            {"stage: routing", "stage: [1]", "must be one of: rule,"},
+            {"stage: routing", "stage: [1]", "must be one of: servers,"},
+            {"stage: routing", "stage: routing\nvariant: none", "must be one of: balancer,"},
+            {"stage: routing", "stage: routing\nfaults: [mine, pager-port]", "must name 2 to 3 other causes"},
+            {"where: route", "where: moon", "must be among: rule,"},
+            {"where: route", "why: route", "has no question “why”"},
+            {"level: 1", "level: 4", "level"},
             {"hint:", "tip:", "needs the key “hint”"},
             {"hint:", "hint: x {{do fly}}", "in {{do fly}}"},
             {"at: [alertmanager-1,", "at: [nobody,", "there is no node “nobody”"},

@@ -1,5 +1,6 @@
-// Runs the proving command and the warning of each cause of on-call with the real tools, in the incident and in the
-// same system without its cause. With HALAB_RUNTIME=binaries, the servers are the real programs, too.
+// Runs the proving command and the warning of each cause of on-call with the real tools, in the incident, after
+// its repair, and in the same system without its cause. With HALAB_RUNTIME=binaries, the servers are the real programs,
+// too.
 
 #include "base/url.h"
 #include "cluster/nodes/faults.h"
@@ -21,7 +22,7 @@ class IncidentProofsTest : public QObject {
 
     struct Observation {
         std::string complaint = {};
-        QString proofOutput = {};
+        QString proofOutput = {}, outputAfterRepair = {};
         bool hasWarned = false;
     };
 
@@ -30,10 +31,11 @@ class IncidentProofsTest : public QObject {
     {
         const auto& step = exercise.steps.front();
         exercise.setup.clear();
-        for (const auto* actions : {&step.solve, &std::as_const(exercise.forks).front().actions})
+        for (const auto* actions : {&std::as_const(exercise.forks).front().actions, &step.solve})
             std::ranges::copy_if(*actions, std::back_inserter(exercise.setup), halab::lab::changesConfiguration,
                 &halab::lab::Action::command);
-        std::ranges::copy(step.play | std::views::drop(2), std::back_inserter(exercise.setup));
+        std::ranges::copy_if(step.play | std::views::drop(3), std::back_inserter(exercise.setup),
+            [](const halab::lab::Action& action) { return action.kind != halab::lab::Action::Kind::RunUntil; });
         return exercise;
     }
 
@@ -63,7 +65,7 @@ class IncidentProofsTest : public QObject {
         });
     }
 
-    static void observe(const halab::lab::Exercise& exercise, Observation& out)
+    static void observe(const halab::lab::Exercise& exercise, bool repairs, Observation& out)
     {
         auto opened = halab::lab::Session::open(
             {.runtime = qEnvironmentVariable("HALAB_RUNTIME", "loopback").toStdString(),
@@ -75,12 +77,21 @@ class IncidentProofsTest : public QObject {
         QVERIFY2(session.world().runUntil([&] { return session.runner().isReady(); }, 5min),
             halab::test::lab::describe(session).constData());
         out.complaint = halab::test::findComplaint(session);
-        halab::setFastForward(session.world(), true);
-        session.world().runUntil([] { return false; }, 45s); // the input: the student investigates after the recovery
-        halab::setFastForward(session.world(), false);
-        const auto& incident = *exercise.incident;
-        out.proofOutput = runBesideLab(session, incident.proofCommand);
-        out.hasWarned = !incident.warningExpression.empty() && findsSeries(session, incident.warningExpression);
+        const auto investigate = [&](const std::function<bool()>& isReady) {
+            halab::setFastForward(session.world(), true);
+            session.world().runUntil(isReady, 2min);
+            session.world().runUntil([] { return false; }, 45s); // the input: the student looks after the recovery
+            halab::setFastForward(session.world(), false);
+            return runBesideLab(session, exercise.incident->faults.front().proofCommand);
+        };
+        out.proofOutput = investigate([] { return true; });
+        const auto& warning = exercise.incident->faults.front().warningExpression;
+        out.hasWarned = !warning.empty() && findsSeries(session, warning);
+        if (!repairs)
+            return;
+        QVERIFY(session.solveStep());
+        out.outputAfterRepair = investigate([&] { return session.runner().isFinished(); });
+        QVERIFY2(session.runner().isFinished(), halab::test::lab::describe(session).constData());
     }
 
 private Q_SLOTS:
@@ -96,13 +107,19 @@ private Q_SLOTS:
     {
         QFETCH(const quint64, number);
         const auto exercise = halab::test::loadIncident(number);
-        const auto expected = QString::fromStdString(exercise.incident->proofOutput);
+        if (exercise.incident->faults.size() > 1)
+            return; // each of its faults is a cause with a row of its own
+        const auto& fault = exercise.incident->faults.front();
+        const auto expected = QString::fromStdString(fault.proofOutput);
         Observation faulty, healthy;
-        observe(exercise, faulty);
+        observe(exercise, true, faulty);
         QCOMPARE(faulty.complaint.c_str(), halab::test::statedComplaint(exercise).c_str());
         QVERIFY2(faulty.proofOutput.contains(expected), qPrintable(faulty.proofOutput));
-        QCOMPARE(faulty.hasWarned, !exercise.incident->warningExpression.empty());
-        observe(withoutCause(exercise), healthy);
+        QCOMPARE(faulty.hasWarned, !fault.warningExpression.empty());
+        QVERIFY2(!faulty.outputAfterRepair.contains(expected) &&
+                faulty.outputAfterRepair.contains(fault.repairedOutput.c_str()),
+            qPrintable(faulty.outputAfterRepair));
+        observe(withoutCause(exercise), false, healthy);
         QCOMPARE(healthy.complaint.c_str(), "");
         QVERIFY2(!healthy.proofOutput.contains(expected), qPrintable(healthy.proofOutput));
         QVERIFY(!healthy.hasWarned);

@@ -22,6 +22,16 @@ constexpr int progressFormatVersion = 1;
 constexpr char progressMarkerKey[] = "halab_progress";
 constexpr qsizetype labIdCharsMax = 200, stepTitleCharsMax = 200, solvedCausesMax = 1000;
 
+void writeCauseNumbers(json::Writer& out, const char* key, const QMap<QString, int>& numbers)
+{
+    if (numbers.isEmpty())
+        return;
+    out.key(key).beginObject();
+    for (auto cause = numbers.begin(); cause != numbers.end(); ++cause)
+        out.field(cause.key().toStdString(), cause.value());
+    out.endObject();
+}
+
 /// Returns true if `id` is safe to use as part of a settings key.
 bool isValidLabId(const QString& id)
 {
@@ -43,6 +53,10 @@ std::optional<CourseProgress::LabEntry> parseLabEntry(const QJsonValue& value)
     for (const auto& id : causes.keys().mid(0, solvedCausesMax))
         if (isValidLabId(id) && causes[id].toInt(-1) >= 0)
             out.result.solvedCauses[id] = causes[id].toInt();
+    const auto times = value["cause_seconds"].toObject();
+    for (const auto& id : out.result.solvedCauses.keys())
+        if (times[id].toInt(-1) >= 0)
+            out.result.causeSeconds[id] = times[id].toInt();
     auto run = lab::parseSavedRun(QJsonDocument(value["run"].toObject()).toJson(QJsonDocument::Compact).toStdString());
     if (run && !run->steps.empty())
         out.run = std::move(*run);
@@ -75,12 +89,8 @@ std::string toJson(const CourseProgress& progress)
             out.field("step", entry.result.step.toStdString());
         if (entry.result.finishedAt.isValid())
             out.field("finished_at", entry.result.finishedAt.toUTC().toString(Qt::ISODate).toStdString());
-        if (const auto& causes = entry.result.solvedCauses; !causes.isEmpty()) {
-            out.key("causes").beginObject();
-            for (auto cause = causes.begin(); cause != causes.end(); ++cause)
-                out.field(cause.key().toStdString(), cause.value());
-            out.endObject();
-        }
+        writeCauseNumbers(out, "causes", entry.result.solvedCauses);
+        writeCauseNumbers(out, "cause_seconds", entry.result.causeSeconds);
         if (entry.run)
             out.key("run").raw(lab::toJson(*entry.run));
         out.endObject();
@@ -130,11 +140,12 @@ std::optional<CourseProgress::LabEntry> mergeLabProgress(
     const bool isImportedRunStale = local.result.finished && !imported.result.finished; // it predates finishing the lab
     const bool isFurther = progressRank(imported.run) > progressRank(local.run) && !isImportedRunStale;
     auto withCauses = local.result;
-    if (!withCauses.addSolvedCauses(imported.result.solvedCauses) && !isBetter && !isFurther)
+    if (!withCauses.addSolvedCauses(imported.result) && !isBetter && !isFurther)
         return std::nullopt;
     CourseProgress::LabEntry out{
         .result = isBetter ? imported.result : local.result, .run = isFurther ? imported.run : local.run};
     out.result.solvedCauses = withCauses.solvedCauses;
+    out.result.causeSeconds = withCauses.causeSeconds;
     if (out.run)
         out.result.step = (isFurther ? imported : local).result.step;
     // an invalid time sorts first

@@ -1,6 +1,5 @@
 #include "gui/learn/guide/finish_card.h"
 
-#include "base/i18n.h"
 #include "common/guide/step_results.h"
 #include "common/progress/found_ways.h"
 #include "gui/kit/platform/browser_texts.h"
@@ -12,6 +11,7 @@
 #include "gui/kit/widgets/text/markup.h"
 #include "gui/kit/widgets/text/term_label.h"
 #include "gui/kit/widgets/wrap_label.h"
+#include "gui/learn/guide/incident_debrief_view.h"
 #include "gui/learn/guide/prediction_view.h"
 #include "gui/learn/guide/wrapping_button.h"
 
@@ -39,7 +39,7 @@ std::vector<lab::GuideQuestionView> resolvedPredictions(const lab::GuideView& gu
     std::vector<lab::GuideQuestionView> out;
     for (const auto& step : guide.steps)
         for (const auto& check : step.checks)
-            if (!step.solved)
+            if (!step.solved && !guide.incident)
                 std::ranges::copy_if(check.questions, std::back_inserter(out), isResolved);
     return out;
 }
@@ -116,7 +116,6 @@ FinishCard::FinishCard(QWidget* parent)
     buttonColumn->setContentsMargins(0, 0, 0, 0);
     buttonColumn->addWidget(m_nextButton);
     m_nextButton->installEventFilter(this);
-    m_nextButton->setProperty("kind", "primary");
     auto* otherButtons = new QWidget(buttons);
     auto* flow = new FlowLayout(otherButtons, 8, 0);
     for (auto* button : {m_homeButton, resetButton, m_exportButton, report, recording}) {
@@ -140,7 +139,7 @@ void FinishCard::setNextExercise(const QString& title)
     m_nextButton->setVisible(!title.isEmpty());
     m_nextTitle->setVisible(!title.isEmpty() && !isEmbedded());
     m_nextTitle->setText(tr("Next: %1").arg(sanitizeLine(title)));
-    setLook(m_homeButton, "kind", title.isEmpty() ? QStringLiteral("primary") : QStringLiteral("link"));
+    updateMainButton();
 }
 
 QWidget* FinishCard::firstControl() const { return m_nextButton->isHidden() ? m_homeButton : m_nextButton; }
@@ -152,13 +151,12 @@ void FinishCard::show(const lab::GuideView& guide)
     m_score->setText(describeScore(guide));
     const auto* challenge = !guide.steps.empty() && guide.steps.front().moves ? &*guide.steps.front().moves : nullptr;
     const bool isWon = challenge && guide.verdict == lab::ExerciseVerdict::Pass;
-    m_heading->setText(isWon ? tr("★ Challenge won!")
-            : guide.incident ? sanitizeLine(I18n::tr("What happened"))
-                             : tr("What to remember"));
-    m_heading->setVisible(isWon || !guide.finishText.empty());
+    showDebrief(guide);
+    m_heading->setText(isWon ? tr("★ Challenge won!") : tr("What to remember"));
+    m_heading->setVisible(isWon || (!guide.finishText.empty() && !guide.incident));
     setLook(m_heading, "role", isWon ? QStringLiteral("ok") : QString());
     setLook(m_score, "role", guide.verdict == lab::ExerciseVerdict::Pass ? QStringLiteral("ok") : QString());
-    QStringList paragraphs{adaptTextForPlatform(QString::fromStdString(guide.finishText))};
+    QStringList paragraphs{adaptTextForPlatform(QString::fromStdString(guide.incident ? "" : guide.finishText))};
     if (const int found = isWon ? countFoundWays(guide) : 0; found > 1)
         paragraphs << tr("With your earlier wins, you have found %1 of %2.").arg(found).arg(challenge->wayCount);
     if (!m_trackEnding.isEmpty())
@@ -168,7 +166,29 @@ void FinishCard::show(const lab::GuideView& guide)
     m_exportButton->setVisible(std::ranges::any_of(guide.steps, [](const auto& step) { return !step.rounds.empty(); }));
     showLostPoints(guide);
     showPredictions(guide);
-    showForks(guide.forks, guide.incident.has_value());
+    showForks(guide.incident ? std::vector<lab::ForkView>() : guide.forks);
+}
+
+/// Shows the debrief of an incident, or removes it. Its own button for the next incident is the main one.
+void FinishCard::showDebrief(const lab::GuideView& guide)
+{
+    const auto key = guide.incident ? guide.finishText : std::string();
+    if (std::exchange(m_debriefKey, key) != key) {
+        delete std::exchange(
+            m_debrief, guide.incident ? new IncidentDebriefView(*guide.incident->report, this) : nullptr);
+        if (m_debrief != nullptr)
+            static_cast<QVBoxLayout*>(layout())->insertWidget(0, m_debrief);
+    }
+    updateMainButton();
+}
+
+void FinishCard::updateMainButton()
+{
+    const auto lookOf = [this](bool isMain) {
+        return isMain && m_debrief == nullptr ? QStringLiteral("primary") : QStringLiteral("link");
+    };
+    setLook(m_nextButton, "kind", lookOf(true));
+    setLook(m_homeButton, "kind", lookOf(m_nextButton->isHidden()));
 }
 
 void FinishCard::showEvent(QShowEvent* event)
@@ -206,7 +226,7 @@ void FinishCard::showPredictions(const lab::GuideView& guide)
 }
 
 /// Shows a button for each "what if" variant of the exercise, with its description below.
-void FinishCard::showForks(const std::vector<lab::ForkView>& forks, bool isReplay)
+void FinishCard::showForks(const std::vector<lab::ForkView>& forks)
 {
     std::vector<std::string> titles;
     titles.reserve(forks.size());
@@ -215,17 +235,16 @@ void FinishCard::showForks(const std::vector<lab::ForkView>& forks, bool isRepla
     if (titles == m_forkTitles)
         return;
     m_forkTitles = titles;
-    resetSection(m_forksSection, isReplay ? tr("REPLAY") : tr("WHAT IF"));
+    resetSection(m_forksSection, tr("WHAT IF"));
     for (int i = 0; i < int(forks.size()); ++i) {
         const auto& fork = forks[std::size_t(i)];
         auto* button = new WrappingButton(sanitizeLine(fork.title), m_forksSection);
         button->setObjectName(QStringLiteral("fork:%1").arg(i));
-        if (!isReplay)
-            button->setToolTip(tr("Play this step again with this change. Your result stays."));
+        button->setToolTip(tr("Play this step again with this change. Your result stays."));
         button->installEventFilter(this);
         connect(button, &QPushButton::clicked, this, [this, i] { Q_EMIT forkRequested(i); });
         m_forksSection->layout()->addWidget(button);
-        if (fork.description.empty() || isReplay)
+        if (fork.description.empty())
             continue;
         auto* description = new WrapLabel(m_forksSection);
         description->setProperty("role", "muted");

@@ -48,7 +48,9 @@ protected:
 private:
     void showLostPoints(const lab::GuideView& guide);
     void showPredictions(const lab::GuideView& guide);
-    void showForks(const std::vector<lab::ForkView>& forks, bool isReplay);
+    void showForks(const std::vector<lab::ForkView>& forks);
+    void showDebrief(const lab::GuideView& guide);
+    void updateMainButton();
 
     WrapLabel* m_heading = nullptr;
     TermLabel* m_text = nullptr;
@@ -69,6 +71,8 @@ private:
     /// The titles of the displayed "What if" buttons, stored to avoid rebuilding unchanged buttons.
     std::vector<std::string> m_forkTitles;
     QString m_trackEnding;
+    QWidget* m_debrief = nullptr; ///< nullptr unless the lab is an incident.
+    std::string m_debriefKey; ///< identifies the displayed debrief, to avoid rebuilding it
 };
 
 } // namespace halab::app

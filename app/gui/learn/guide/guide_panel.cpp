@@ -13,6 +13,7 @@
 #include "gui/learn/guide/finish_card.h"
 #include "gui/learn/guide/guide_notices.h"
 #include "gui/learn/guide/help_buttons.h"
+#include "gui/learn/guide/incident_footer.h"
 #include "gui/learn/guide/slider_box.h"
 #include "gui/learn/guide/step_bar.h"
 #include "gui/learn/guide/step_card.h"
@@ -34,6 +35,8 @@ namespace {
 
 /// Below this panel height in pixels, the command cards use their compact layout.
 constexpr int shortPanelHeight = 600;
+/// A panel with fewer lines of text has no room for an incident's pager.
+constexpr int pagerPanelHeightEm = 32;
 
 /// A layout for one widget, whose margins vanish when the widget is hidden. A plain layout would keep them.
 class CollapsingMarginLayout : public QHBoxLayout {
@@ -67,6 +70,9 @@ GuidePanel::GuidePanel(QWidget* parent)
     connect(m_scroll->verticalScrollBar(), &QScrollBar::rangeChanged, scrollEdge,
         [scrollEdge](int /*min*/, int max) { scrollEdge->setVisible(max > 0); });
     outer->addWidget(scrollEdge);
+    m_incidentFooter = new IncidentFooter(this);
+    connect(m_incidentFooter, &IncidentFooter::playRequested, this, &GuidePanel::playRequested);
+    outer->addWidget(m_incidentFooter);
 
     m_tryCard = new CommandCard({.name = QStringLiteral("tryIt"),
                                     .title = tr("Try it"),
@@ -101,6 +107,7 @@ void GuidePanel::clear()
     m_navigation = {};
     m_nextStepButton->hide();
     m_finishCard->hide();
+    m_incidentFooter->showGuide({});
     m_finalCountdown->hide();
     m_tryCard->hide();
     m_productionCard->hide();
@@ -181,6 +188,7 @@ void GuidePanel::resizeEvent(QResizeEvent* event)
     QFrame::resizeEvent(event);
     for (auto* card : {m_tryCard, m_productionCard})
         card->setCompact(height() < shortPanelHeight);
+    m_incidentFooter->setCompact(height() < pagerPanelHeightEm * Theme::letter());
 }
 
 /// Shows the help buttons until the exercise is finished.
@@ -202,6 +210,8 @@ bool GuidePanel::focusCurrent()
     QWidget* control = nullptr;
     if (m_nextStepButton->isVisible())
         control = m_nextStepButton;
+    else if (m_incidentFooter->firstControl() != nullptr)
+        control = m_incidentFooter->firstControl();
     else if (auto* card = currentCard())
         control = card->firstControl() ? card->firstControl() : m_helpButtons->firstControl();
     else if (m_finishCard->isVisible())
@@ -226,10 +236,12 @@ void GuidePanel::askToSolve()
 
 void GuidePanel::show(const lab::GuideView& guide)
 {
+    const bool hadFocus = isAncestorOf(QApplication::focusWidget());
     QString structure = QString::fromStdString(guide.labId);
     for (const auto& step : guide.steps)
-        structure += u'\n' + QString::fromStdString(step.id);
-    if (structure != m_structureKey) {
+        structure += u'\n' + QString::fromStdString(step.id + ' ' + std::to_string(step.checks.size()));
+    const bool isRebuilt = structure != m_structureKey;
+    if (isRebuilt) {
         m_structureKey = structure;
         rebuild(guide);
     }
@@ -242,6 +254,7 @@ void GuidePanel::show(const lab::GuideView& guide)
     const bool hadCountdown = !m_finalCountdown->isHidden(), wasFinished = !m_finishCard->isHidden();
     m_finalCountdown->show(guide);
     m_finishCard->show(guide);
+    m_incidentFooter->showGuide(guide);
     const bool hasStep = guide.ready && guide.currentStep >= 0 && guide.currentStep < int(guide.steps.size());
     m_translationCredit->setText(sanitizeText(guide.translationNote));
     m_translationCredit->setVisible(!guide.translationNote.empty());
@@ -252,6 +265,8 @@ void GuidePanel::show(const lab::GuideView& guide)
     m_stepBar->show(guide);
     updateStepVisibility();
     updateFooter();
+    if (guide.incident && hadFocus && (isRebuilt || guide.finished != wasFinished))
+        focusCurrent(); // the focused control has gone
     // Do this last, so that it overrides the scroll request of the step that has just expanded.
     if (!wasFinished && !m_finishCard->isHidden())
         keepInView(m_finishCard);

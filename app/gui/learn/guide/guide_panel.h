@@ -23,6 +23,7 @@ class HelpButtons;
 class CommandCard;
 class FinalCountdownCard;
 class GuideNotices;
+class IncidentFooter;
 class StepBar;
 class StepCard;
 class WrapLabel;
@@ -44,6 +45,7 @@ public:
     void setTrackEnding(const QString& text);
     /// Returns the progress bar with one segment per step. The caller places it in a layout.
     StepBar* stepBar() const { return m_stepBar; }
+    IncidentFooter* incidentFooter() const { return m_incidentFooter; }
     StepCard* currentCard() const;
     /// Focuses the first control of the current step. Returns false if there is none.
     bool focusCurrent();
@@ -130,6 +132,7 @@ private:
     GuideNotices* m_notices = nullptr;
     FinalCountdownCard* m_finalCountdown = nullptr;
     FinishCard* m_finishCard = nullptr;
+    IncidentFooter* m_incidentFooter = nullptr;
     WrapLabel* m_translationCredit = nullptr;
     CommandCard* m_tryCard = nullptr; ///< A command for the running lab.
     CommandCard* m_productionCard = nullptr;

@@ -258,7 +258,7 @@ void StepCard::show(const lab::StepView& stepView, const lab::GuideView& guide)
     m_lesson->showContext(step, guide);
     if (isCurrent) {
         m_playButton->setText(sanitizeLabel(sanitizeLine(step.playButtonText)));
-        m_playButton->setVisible(!step.playButtonText.empty());
+        m_playButton->setVisible(!step.playButtonText.empty() && !guide.incident); // see IncidentFooter
         m_playButton->setEnabled(!guide.playing || m_playButton->hasFocus()); // disabling it would drop the focus
         for (const auto& check : step.checks) {
             if (auto* row = m_checkRows.value(QString::fromStdString(check.id)))

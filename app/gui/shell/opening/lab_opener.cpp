@@ -21,6 +21,7 @@
 #include "gui/shell/clusters/side_panel.h"
 #include "gui/shell/history/tab_session_store.h"
 #include "gui/shell/home_page.h"
+#include "gui/shell/incident_board_page.h"
 #include "gui/shell/lab_page.h"
 #include "gui/shell/opening/lab_consent.h"
 #include "gui/shell/opening/lab_consent_dialog.h"
@@ -46,6 +47,7 @@ LabOpener::LabOpener(LabController& controller, WindowPages& pages, LabList& lis
     connect(pages.home(), &HomePage::openRequested, this,
         [this](const QString& id, const QString& timing) { open(id, {.timing = timing}); });
     connect(pages.home(), &HomePage::continueRequested, this, &LabOpener::resume);
+    connect(pages.home(), &HomePage::incidentBoardRequested, this, &LabOpener::showIncidentBoard);
     connect(pages.home(), &HomePage::buildClusterRequested, this, &LabOpener::showClusterPage);
     connect(pages.lab(), &LabPage::backRequested, this, &LabOpener::goHome);
     connect(pages.lab()->guide(), &GuidePanel::nextExerciseRequested, this, &LabOpener::openNext);
@@ -55,8 +57,7 @@ LabOpener::LabOpener(LabController& controller, WindowPages& pages, LabList& lis
             next->id.toStdString() == m_controller.snapshot()->guide.incident.value_or(lab::IncidentView()).exercise;
         m_pages.lab()->guide()->setNextExercise(teachesCause ? next->title : QString());
         m_pages.lab()->guide()->setTrackEnding(
-            (teachesCause ? tr("The exercise “%1” teaches this.").arg(next->title) + u' ' : QString()) +
-            QString::fromStdString(describeSolvedCauses(m_openLabId)));
+            teachesCause ? tr("The exercise “%1” teaches this.").arg(next->title) : QString());
     });
     connect(pages.cluster(), &ClusterPage::backRequested, this, &LabOpener::goHome);
     connect(
@@ -299,6 +300,19 @@ void LabOpener::askToLeave(const std::function<void()>& then)
                  "have finished are kept.")
             : tr("You changed files or flags. Nothing of a link is kept when you leave."),
         {{QStringLiteral("yes"), tr("Leave"), leave}}, tr("Stay"));
+}
+
+void LabOpener::showIncidentBoard(const QString& labId)
+{
+    auto* page = m_pages.findChild<IncidentBoardPage*>();
+    if (page == nullptr) {
+        page = m_pages.addOverlay<IncidentBoardPage>();
+        connect(page, &IncidentBoardPage::incidentRequested, this,
+            [this](const QString& id, std::uint64_t number) { open(id, {.seed = number}); });
+    }
+    page->showLab(m_list.find(labId).value_or(LabInfo()));
+    m_pages.showOverlay(page);
+    page->focusFirst();
 }
 
 void LabOpener::showClusterPage()

@@ -75,6 +75,8 @@ public:
     void openNext();
 
     void showStartPage();
+    /// Shows the board of a lab with incidents over the start page.
+    void showIncidentBoard(const QString& labId);
     /// Shows the page on which users build or open their own cluster.
     void showClusterPage();
     /// Goes up one page: from an overlay to the page beneath it, from a running cluster to the cluster page, and

@@ -71,12 +71,12 @@ void ClassHost::close()
 classroom::ClassTask ClassHost::beginTask(
     const classroom::ClassTask& task, const std::string& labFolder, const std::string& bundle)
 {
-    m_lesson = readLesson(labFolder, task.timing);
+    m_lesson = readLesson(labFolder, task.timing, task.incident);
     m_lesson.id = sanitizeLine(task.lab);
     m_lessons.pin(m_lesson);
     m_hasLabChanged = false;
     if (!task.lab.empty())
-        m_plan.begin(QString::fromStdString(task.lab), m_lesson.minutes, QDateTime::currentDateTime());
+        m_plan.begin(QString::fromStdString(task.labId()), m_lesson.minutes, QDateTime::currentDateTime());
     if (DayPlan::hasSavedPlan())
         m_plan.save();
     auto sent = m_classroom->offerLab(task, bundle);

@@ -68,7 +68,7 @@ void TalkRoom::beginAssignment(const TalkAssignment& assignment)
     if (folder.isEmpty() || m_assignmentEnds.contains(folder))
         return;
     m_assignmentEnds[folder] = QDateTime::currentDateTime().addSecs(qint64{60} * assignment.minutes);
-    if (m_classHost.roster().task().lab != labNameOf(folder)) // otherwise the students have begun already
+    if (m_classHost.roster().task().labId() != labNameOf(folder)) // otherwise the students have begun already
         Q_EMIT exerciseRequested(folder);
 }
 

@@ -1,7 +1,9 @@
 #include "gui/teach/present/lesson.h"
 
 #include "base/i18n.h"
+#include "common/incident_texts.h"
 #include "common/language.h"
+#include "exercise/incident.h"
 #include "exercise/predicate.h"
 #include "exercise/question.h"
 #include "gui/kit/widgets/text/display_text.h"
@@ -87,6 +89,24 @@ Lesson::Step toLessonStep(const lab::Step& source, const lab::Exercise& exercise
     return step;
 }
 
+/// The questions of an incident accept each choice, so their right answers come from its cause.
+void addIncidentCause(Lesson& lesson, const lab::Exercise& exercise)
+{
+    const auto& incident = *exercise.incident;
+    lesson.title += QStringLiteral(" · ") + sanitizeLine(incidentTitle(incident.number));
+    QStringList faults;
+    for (const auto& fault : incident.faults)
+        faults << toSendableText(fault.title, exercise) + QStringLiteral(". ") +
+                toSendableText(fault.explanation, exercise);
+    lesson.cause = faults.join(u'\n');
+    for (auto& question : lesson.steps.front().questions) {
+        question.isPrediction = true;
+        for (const auto& [id, choices] : incident.answers)
+            if (sanitizeLine(id) == question.id)
+                question.correctAnswers = choiceTextsOf(choices, *exercise.question(id), exercise);
+    }
+}
+
 void addNoteTitles(Lesson& lesson, const lab::Exercise& exercise)
 {
     for (const auto& [key, title] : lab::listNoteSubjects(exercise))
@@ -96,10 +116,10 @@ void addNoteTitles(Lesson& lesson, const lab::Exercise& exercise)
 
 } // namespace
 
-Lesson readLesson(const std::string& folder, const std::string& timing)
+Lesson readLesson(const std::string& folder, const std::string& timing, std::uint64_t incident)
 {
     const auto machine = makeMachineHost();
-    auto exercise = lab::loadExercise(machine->host().disk(), folder, timing);
+    auto exercise = lab::loadExercise(machine->host().disk(), folder, timing, incident);
     Lesson lesson;
     if (!exercise)
         return lesson;
@@ -110,6 +130,8 @@ Lesson readLesson(const std::string& folder, const std::string& timing)
     lesson.minutes = exercise->minutes;
     for (const auto& step : exercise->steps)
         lesson.steps.append(toLessonStep(step, *exercise));
+    if (exercise->incident && incident != 0)
+        addIncidentCause(lesson, *exercise);
     addNoteTitles(lesson, *exercise);
     for (const auto& language : languageCodes()) {
         exercise->translation = nullptr;

@@ -5,6 +5,7 @@
 #include <QString>
 #include <QStringList>
 
+#include <cstdint>
 #include <string>
 
 namespace halab::app {
@@ -14,6 +15,7 @@ namespace halab::app {
 struct Lesson {
     QString id, title;
     QString folder; ///< The lab folder from which this lesson was loaded.
+    QString cause; ///< The explanation of an incident. Empty for any other lab.
     /// Planned duration.
     int minutes = 0;
     struct Question {
@@ -38,7 +40,7 @@ struct Lesson {
     bool isEmpty() const { return id.isEmpty(); }
 };
 
-/// Loads the lesson of the lab in `folder`. Returns an empty lesson on failure.
-Lesson readLesson(const std::string& folder, const std::string& timing);
+/// Loads the lesson of the lab in `folder`. Returns an empty lesson on failure. `incident` is as for loadExercise().
+Lesson readLesson(const std::string& folder, const std::string& timing, std::uint64_t incident = 0);
 
 } // namespace halab::app

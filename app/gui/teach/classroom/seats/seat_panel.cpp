@@ -67,10 +67,27 @@ SeatPanel::SeatPanel(const LessonCache& lessons, QWidget* parent)
     inside->addWidget(m_activityLabel);
     column->addLayout(head);
     column->addWidget(m_details);
+    column->addWidget(makeCauseCard());
     column->addWidget(makeHints());
     column->addWidget(makeActions());
     column->addStretch(1);
     connect(m_freeze, &QPushButton::clicked, this, [this] { Q_EMIT freezeRequested(m_selectedSeats, !m_areFrozen); });
+}
+
+QWidget* SeatPanel::makeCauseCard()
+{
+    auto* card = new QFrame(this);
+    card->setProperty("card", "soft");
+    auto* inside = new QVBoxLayout(card);
+    inside->setContentsMargins(14, 10, 14, 10);
+    auto* title = new QLabel(tr("THE CAUSE, WHICH ONLY YOU SEE"), card);
+    title->setProperty("role", "section");
+    m_causeLabel = new WrapLabel(card);
+    m_causeLabel->setObjectName(QStringLiteral("incidentCause"));
+    inside->addWidget(title);
+    inside->addWidget(m_causeLabel);
+    card->hide();
+    return card;
 }
 
 QWidget* SeatPanel::makeHints()
@@ -161,6 +178,8 @@ QWidget* SeatPanel::makeActions()
 void SeatPanel::setLesson(const Lesson& lesson)
 {
     m_lesson = lesson;
+    m_causeLabel->setText(lesson.cause);
+    m_causeLabel->parentWidget()->setVisible(!lesson.cause.isEmpty());
     m_hintsStep = -2;
     auto* menu = m_sendToStepButton->menu();
     menu->clear();
@@ -203,7 +222,8 @@ void SeatPanel::show(const classroom::Roster& roster, const QList<int>& selected
             m_stuckAtSameStep.append(number);
     m_sendToStuckButton->setVisible(m_stuckAtSameStep.size() > 1);
     m_sendToStuckButton->setText(tr("Send it to all %1 students stuck here").arg(m_stuckAtSameStep.size()));
-    listHints(first.progress.step);
+    const bool hasOtherIncident = roster.task().incident != 0 && first.progress.lab != roster.task().lab;
+    listHints(hasOtherIncident ? -1 : first.progress.step);
     if (m_selectedSeats.size() == 1)
         showSingleSeat(first, roster.task(), now);
     else

@@ -39,6 +39,7 @@ Q_SIGNALS:
     void watchRequested(int seat);
 
 private:
+    QWidget* makeCauseCard();
     QWidget* makeHints();
     QWidget* makeActions();
     void showSingleSeat(const classroom::Seat& seat, const classroom::ClassTask& task, Time now);
@@ -59,6 +60,7 @@ private:
     QPushButton* m_freeze;
     QFrame* m_details;
     WrapLabel* m_activityLabel;
+    WrapLabel* m_causeLabel = nullptr;
     QWidget* m_hintSection = nullptr;
     QWidget* m_actionSection = nullptr;
     QVBoxLayout* m_hintChoicesLayout = nullptr;

@@ -120,7 +120,7 @@ void WallView::refresh()
     const auto address = m_classHost.address();
     m_course->setText(m_classHost.plan().course.isEmpty() ? tr("HA Lab") : sanitizeLine(m_classHost.plan().course));
     m_clock->setText(now.time().toString(QStringLiteral("HH:mm")));
-    const auto* lab = m_classHost.lessons().info(m_classHost.roster().task().lab);
+    const auto* lab = m_classHost.lessons().info(m_classHost.roster().task().labId());
     // breaks and challenges need no caption, because their titles say what they are
     m_titleCaption->setText(day.isBreak || (lab && lab->isChallenge) ? QString() : tr("Exercise"));
     m_title->setText(day.title);

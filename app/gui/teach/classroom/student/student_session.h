@@ -63,8 +63,9 @@ Q_SIGNALS:
     /// Emitted when the teacher sends a hint or an explanation.
     void teacherMessageReceived(const QString& text);
     /// Asks the window to open a lab from the lab list. If `run` has finished steps, the lab resumes after them;
-    /// otherwise it starts at `step`.
-    void openTaskRequested(const QString& lab, const QString& timing, int step, const halab::lab::SavedRun& run);
+    /// otherwise it starts at `step`. `incident` is 0 unless the class has one.
+    void openTaskRequested(
+        const QString& lab, const QString& timing, int step, const halab::lab::SavedRun& run, quint64 incident);
     /// The files of the open lab are about to be replaced by another version.
     void aboutToReplaceLab();
     /// Emitted when the student is removed or the class ends, but not after leave().
@@ -118,6 +119,7 @@ private:
     classroom::TaskBlocker m_blocker = classroom::TaskBlocker::None;
     QString m_blockerMessage;
     classroom::StudentProgress m_progress; ///< The progress last reported to the class.
+    std::uint64_t m_openIncident = 0; ///< The number of the open lab's incident, or 0.
     std::string m_openLabName; ///< The name under which the open lab is reported to the class.
     /// The folder of the open lab, for which m_openLabName was determined. Cleared whenever a lab is opened, so that
     /// the name is determined again.

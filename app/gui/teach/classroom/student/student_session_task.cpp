@@ -24,7 +24,7 @@ void StudentSession::acceptTask(const classroom::ClassTask& task, OpenReason cau
     if (task.labDigest.empty())
         return setBlocker(classroom::TaskBlocker::LabMissing,
             tr("Your class is working on “%1”. You do not have this exercise. Ask your teacher for it.")
-                .arg(sanitizeLine(task.lab).section(u'.', -1)));
+                .arg(sanitizeLine(task.labId()).section(u'.', -1)));
     setBlocker(classroom::TaskBlocker::Downloading, tr("Loading the exercise…"));
     m_connection->attendance->downloadLab(
         task, [this, cause, digest = task.labDigest](const Result<std::string>& bytes) {
@@ -44,7 +44,7 @@ void StudentSession::onLabDownloaded(const Result<std::string>& bytes, OpenReaso
     const auto bundle = bytes ? lab::LabBundle::fromBytes(*bytes) : tl::unexpected(bytes.error());
     if (!bundle)
         return reportError(bundle.error());
-    const auto name = QString::fromStdString(m_task.lab);
+    const auto name = QString::fromStdString(m_task.labId());
     m_labs.refresh();
     if (const auto existing = m_labs.find(LabList::classLabId(name));
         existing && existing->origin == LabInfo::Origin::Class) {
@@ -74,14 +74,15 @@ void StudentSession::open(const LabInfo& lab, OpenReason cause, bool isReplaced)
     if (isChanged)
         work.run = {};
     m_savedSeat.save();
-    const bool isAlreadyOpen =
-        m_controller.options().labFolder == lab.folder.toStdString() || m_openLabName == m_task.lab;
+    const auto& options = m_controller.options();
+    const bool isAlreadyOpen = m_openLabName == m_task.lab ||
+        (options.labFolder == lab.folder.toStdString() && (m_task.incident == 0 || options.seed == m_task.incident));
     const bool keepsOpenLab = cause != OpenReason::Command && m_controller.isOpen() && !m_isOtherStudentsRun &&
         !isReplaced && !isChanged && (isAlreadyOpen || (cause == OpenReason::Rejoin && wasOpen));
     if (keepsOpenLab)
         return setBlocker(classroom::TaskBlocker::None);
-    Q_EMIT openTaskRequested(
-        lab.id, sanitizeLine(m_task.timing), m_task.step, m_task.step == 0 ? work.run : lab::SavedRun());
+    Q_EMIT openTaskRequested(lab.id, sanitizeLine(m_task.timing), m_task.step,
+        m_task.step == 0 ? work.run : lab::SavedRun(), m_task.incident);
     const bool isStarting = m_controller.isOpen() && !m_controller.snapshot() &&
         m_controller.options().labFolder == lab.folder.toStdString();
     if (isStarting) {
@@ -132,12 +133,14 @@ void StudentSession::onLabChanged(const lab::GuideView& guide)
 {
     m_openFolder = m_controller.options().labFolder;
     const auto folder = QString::fromStdString(m_openFolder);
-    m_openLabName = reportedName(m_labs, m_task, folder, guide.labId);
+    m_openIncident = guide.incident ? guide.incident->number : 0;
+    m_openLabName = classroom::ClassTask::nameWithIncident(
+        reportedName(m_labs, m_task, folder, guide.labId), m_task.incident != 0 ? m_openIncident : 0);
     m_isOtherStudentsRun = isOtherStudentsRun(guide);
     if (const auto lab = m_labs.findByFolder(folder); lab && m_isOtherStudentsRun) {
         postIfStillJoined([this, id = lab->id, run = m_savedSeat.labs.value(sanitizeLine(m_openLabName)).run] {
             if (m_isOtherStudentsRun && m_blocker == classroom::TaskBlocker::None)
-                Q_EMIT openTaskRequested(id, sanitizeLine(m_controller.options().timing), 0, run);
+                Q_EMIT openTaskRequested(id, sanitizeLine(m_controller.options().timing), 0, run, m_openIncident);
         });
     }
     if (m_openLabName == m_task.lab && m_blocker != classroom::TaskBlocker::Downloading)
@@ -153,7 +156,8 @@ void StudentSession::reportProgress(const lab::GuideView& guide)
         m_openLabName.clear();
         return m_openFolder.clear();
     }
-    if (m_openFolder != m_controller.options().labFolder)
+    if (m_openFolder != m_controller.options().labFolder ||
+        (guide.incident && guide.incident->number != m_openIncident))
         onLabChanged(guide);
     if (m_isOtherStudentsRun)
         return;

@@ -13,7 +13,7 @@ namespace {
 QString ownIdOfUnsent(const classroom::ClassTask& task)
 {
     const bool isUnsent = task.isTeachersOwnLab && task.labDigest.empty();
-    return isUnsent ? userLabId(QString::fromStdString(task.lab).section(u'.', 1)) : QString();
+    return isUnsent ? userLabId(QString::fromStdString(task.labId()).section(u'.', 1)) : QString();
 }
 
 } // namespace
@@ -27,7 +27,7 @@ QString taskNameOf(const LabInfo& lab)
 
 std::optional<LabInfo> installedLabFor(const LabList& list, const classroom::ClassTask& task)
 {
-    const auto id = task.isTeachersOwnLab ? ownIdOfUnsent(task) : QString::fromStdString(task.lab);
+    const auto id = task.isTeachersOwnLab ? ownIdOfUnsent(task) : QString::fromStdString(task.labId());
     const auto lab = list.find(id);
     return lab && lab->id == id ? lab : std::nullopt;
 }
@@ -37,7 +37,7 @@ std::string reportedName(
 {
     if (const auto lab = list.findByFolder(folder); lab && lab->origin == LabInfo::Origin::Class)
         return lab->id.mid(LabList::classLabId({}).size()).toStdString();
-    return userLabId(folder) == ownIdOfUnsent(task) ? task.lab : id;
+    return userLabId(folder) == ownIdOfUnsent(task) ? task.labId() : id;
 }
 
 } // namespace halab::app

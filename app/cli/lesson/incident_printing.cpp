@@ -1,0 +1,81 @@
+#include "cli/lesson/incident_printing.h"
+
+#include "base/i18n.h"
+#include "cli/cluster_text.h"
+#include "common/node_state/state_history.h"
+#include "common/node_state/story_part.h"
+#include "common/text_wrap.h"
+#include "lab/pilot/variation_run.h"
+#include "lab/words/step_story.h"
+
+#include <algorithm>
+#include <utility>
+
+namespace halab::app {
+
+void printIncidentReplay(LessonPage& page, const lab::Exercise& exercise)
+{
+    const auto replay =
+        lab::VariationRun::runToEnd({.labFolder = exercise.folder, .timing = exercise.timing, .seed = exercise.seed});
+    page.gap();
+    if (!replay)
+        return page.text(replay.error().toString(), LessonPage::Tone::Warning);
+    page.heading(I18n::tr("What happened"), replay->summary);
+    const auto& end = *replay->frames.back();
+    StateHistory states;
+    states.add(replay->events);
+    page.gap();
+    page.rows(drawCluster(end, states.at(end, replay->diagram), page.columns(), page.hasColour()));
+    page.gap();
+    lab::StoryBuilder story;
+    for (const auto& event : replay->events)
+        story.onEvent(event);
+    for (const auto& row :
+        story.rows(nodesInOrder(end), {.from = replay->frames.front()->now, .to = end.now}, end.now, replay->diagram)) {
+
+        if (const auto text = describeStoryRow(row, end.now); !text.empty())
+            page.response("  " + text);
+    }
+}
+
+void printIncidentChoices(LessonPage& page, const lab::IncidentView& incident)
+{
+    page.gap();
+    if (!incident.exercise.empty())
+        page.text(formatText(I18n::tr("The exercise about this: `halab run %1`"), {incident.exercise}));
+    page.text(I18n::tr("The servers keep running, so you can try the proof with `!`. `replay` shows what happened, and "
+                       "`board` your results."));
+    page.text(I18n::tr("`take` opens the next incident, and `quit` leaves."), LessonPage::Tone::Bold);
+}
+
+void printIncidentBoard(LessonPage& page, const IncidentBoard& board)
+{
+    constexpr int openTileColumns = 26;
+    page.gap();
+    page.heading(board.heading, {});
+    int number = 0;
+    for (const auto& level : board.levels) {
+        page.gap();
+        page.text(level.heading, LessonPage::Tone::Bold);
+        std::vector<std::string> open;
+        for (const auto& tile : level.tiles) {
+            ++number;
+            const auto label = (number < 10 ? " " : "") + std::to_string(number);
+            if (tile.isSolved())
+                page.text(tile.title + " (" + tile.result + ')', LessonPage::Tone::Good, label + " ✔ ");
+            else
+                open.push_back(label + " ? " + tile.title);
+        }
+        std::string row;
+        const auto perRow = std::size_t(std::max(1, page.columns() / openTileColumns));
+        for (std::size_t i = 0; i < open.size(); ++i) {
+            row += padText(elideText(open[i], openTileColumns - 1), openTileColumns);
+            if ((i + 1) % perRow == 0 || i + 1 == open.size())
+                page.response(std::exchange(row, {}));
+        }
+    }
+    page.gap();
+    page.text(I18n::tr("An open tile shows only the complaint. `take NUMBER` opens it."), LessonPage::Tone::Dim);
+}
+
+} // namespace halab::app

@@ -1,0 +1,35 @@
+#pragma once
+
+#include "common/progress/incident_board.h"
+
+#include <QFrame>
+
+class QHBoxLayout;
+class QLabel;
+class QPushButton;
+class QScrollArea;
+
+namespace halab::app {
+
+/// Draws an IncidentBoard. Each tile is a button.
+class IncidentBoardView : public QFrame {
+    Q_OBJECT
+
+public:
+    explicit IncidentBoardView(QWidget* parent);
+
+    /// Adds a button beside the heading.
+    QPushButton* addButton(const char* name, const QString& text);
+    /// Outlines the tile of `markedCause`, if there is one.
+    void showBoard(const IncidentBoard& board, const std::string& markedCause = {});
+
+Q_SIGNALS:
+    void tileChosen(const std::string& causeId);
+
+private:
+    QHBoxLayout* m_headingRow;
+    QLabel* m_heading;
+    QScrollArea* m_scroll;
+};
+
+} // namespace halab::app

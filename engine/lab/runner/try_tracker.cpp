@@ -1,0 +1,62 @@
+#include "lab/runner/try_tracker.h"
+
+#include "base/i18n.h"
+#include "exercise/vocabulary.h"
+#include "host/vocabulary.h"
+#include "lab/words/event_text.h"
+
+#include <utility>
+
+namespace halab::lab {
+
+void TryTracker::onEvent(const Event& event)
+{
+    if (event.kind == kind::log)
+        return;
+    if (event.kind == kind::tryStarted) {
+        m_phase = Phase::Running;
+        m_start = m_reset = event.id;
+    } else if (isChange(event)) {
+        m_phase = m_phase == Phase::Running ? Phase::Interrupted : m_phase;
+        m_reset = event.id;
+        noteCommand(event);
+    }
+    if (event.kind == kind::nodeStarted)
+        m_startingNodes.insert(event.node);
+    else if (event.kind == kind::configReloaded)
+        m_startingNodes.erase(event.node);
+}
+
+void TryTracker::onButtonPressed(EventId newest)
+{
+    m_phase = Phase::Preparing;
+    m_reset = newest;
+}
+
+EventId TryTracker::takeReset() { return std::exchange(m_reset, 0); }
+
+/// Silences and reloads do not name their actor, because any client of the API can cause them. The outage's own silence
+/// is known by its author.
+bool TryTracker::isChange(const Event& event) const
+{
+    if (event.kind == kind::configReloaded)
+        return !m_startingNodes.contains(event.node);
+    const auto actor = event.fieldText("by");
+    return actor == "student" ||
+        (actor == "api" && (event.kind != kind::silenceCreated || event.fieldText("created_by") != "lab"));
+}
+
+void TryTracker::noteCommand(const Event& change)
+{
+    constexpr std::size_t commandsMax = 10;
+    const auto command = change.kind == kind::configReloaded ? formatText(I18n::tr("reloaded %1"), {change.node})
+                                                             : formatEventAsCommand(change);
+    if (!command || change.kind == kind::configChanged || change.kind == kind::flagsChanged)
+        return;
+    std::erase(m_commands, *command);
+    if (m_commands.size() == commandsMax)
+        m_commands.erase(m_commands.begin());
+    m_commands.push_back(*command);
+}
+
+} // namespace halab::lab

@@ -1,0 +1,5 @@
+level: 3
+first_number: 100000
+complaint: missing
+faults: [for-too-long, pager-port]
+answers: {where: rule, second: receiver}

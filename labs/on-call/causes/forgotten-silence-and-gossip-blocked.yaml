@@ -1,0 +1,5 @@
+level: 3
+first_number: 100000
+complaint: missing
+faults: [forgotten-silence, gossip-blocked]
+answers: {where: silence, second: network}

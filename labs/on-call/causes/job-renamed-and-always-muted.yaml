@@ -1,0 +1,5 @@
+level: 3
+first_number: 100000
+complaint: missing
+faults: [job-renamed, always-muted]
+answers: {where: [scrape, rule], second: route}

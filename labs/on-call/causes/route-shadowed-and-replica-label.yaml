@@ -1,0 +1,5 @@
+level: 3
+first_number: 100000
+complaint: missing
+faults: [route-shadowed, replica-label]
+answers: {where: route, second: labels}
