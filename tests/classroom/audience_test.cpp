@@ -1,5 +1,6 @@
 // Tests the votes of a presentation's audience, and the first answers that the teacher keeps for each student.
 
+#include "base/i18n.h"
 #include "classroom/results.h"
 #include "classroom/saved_class.h"
 #include "classroom/vote_page.h"
@@ -164,6 +165,16 @@ private Q_SLOTS:
         report(roster, answered("", 0, 0)); // the finished exercise is repeated
         report(roster, answered("right", 0, 3));
         QCOMPARE(result.points, 20);
+    }
+
+    static void pageFollowsTheLanguage()
+    {
+        I18n::setLanguage(
+            "de", [](const char* /*text*/, const char* /*note*/, int /*count*/) { return std::string("<\"ü>"); });
+        const auto page = QString::fromStdString(findVotePageFile(votePagePath).value().body);
+        I18n::setLanguage("en", nullptr);
+        QVERIFY(page.contains(R"(<html lang="de">)") && page.contains("&lt;&#34;ü&gt;</button>"));
+        QVERIFY(!page.contains("ü>") && !page.contains("Your vote"));
     }
 
     static void pageIsSmallAndSelfContained()

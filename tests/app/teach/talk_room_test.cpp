@@ -1,6 +1,7 @@
 // Tests a talk together with its class: the votes of phones and students, and the page "Your turn".
 
 #include "app/teach/voting_room.h"
+#include "gui/teach/classroom/class_workbook.h"
 #include "gui/teach/classroom/student/ballot_card.h"
 #include "gui/teach/classroom/student/student_session.h"
 #include "support/real_time.h"
@@ -112,6 +113,7 @@ private Q_SLOTS:
         QCOMPARE(room.frame().votes, expected);
         QVERIFY(test::waitFor([&] { return !card.findChild<QPushButton*>("ballotChoice0")->isEnabled(); }));
         QVERIFY(room.host().hasUnsavedResults());
+        QVERIFY(classWorkbook(room.host().roster(), room.host().lessons()).find("sheet4.xml") != std::string::npos);
         const auto before = room.frame().snapshot;
         QTest::keyClick(&room.projector(), Qt::Key_Escape);
         room.teaching().present();

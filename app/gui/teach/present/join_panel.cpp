@@ -39,7 +39,7 @@ void JoinPanel::paintEvent(QPaintEvent* /*event*/)
     painter.setFont(font);
     painter.setPen(Qt::black);
     painter.drawText(rect().adjusted(0, m_code->hasCode() ? m_code->height() : 0, 0, 0),
-        m_code->hasCode() ? Qt::AlignHCenter | Qt::AlignTop : Qt::Alignment(Qt::AlignCenter), m_address);
+        m_code->hasCode() ? int(Qt::AlignHCenter | Qt::AlignTop) : int(Qt::AlignCenter), m_address);
 }
 
 } // namespace halab::app
