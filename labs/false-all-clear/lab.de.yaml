@@ -73,8 +73,8 @@ texts:
     de: Der Webhook, etwas später
   - en: “Firing” came again {{elapsed}} after the start. For a while the restarted Prometheus had not sent the alert, so it had counted as resolved.
     de: „Firing“ kam {{elapsed}} nach dem Start wieder. Eine Weile hatte der neu gestartete Prometheus den Alarm nicht gesendet, also galt er als resolved.
-  - en: The webhook did not receive “resolved” and then “firing”.
-    de: Der Webhook bekam nicht erst „resolved“ und dann „firing“.
+  - en: After the start, the webhook did not receive “resolved” and then “firing”.
+    de: Nach dem Start bekam der Webhook nicht erst „resolved“ und dann „firing“.
   - en: Find the cause
     de: Die Ursache finden
   - en: The app was down all the time, and the restart took only a moment. Still, the webhook received “resolved”.

@@ -73,8 +73,8 @@ texts:
     fr: Le webhook, un peu plus tard
   - en: “Firing” came again {{elapsed}} after the start. For a while the restarted Prometheus had not sent the alert, so it had counted as resolved.
     fr: « Firing » est revenu {{elapsed}} après le démarrage. Pendant un moment, le Prometheus redémarré n'avait pas envoyé l'alerte, elle passait donc pour résolue.
-  - en: The webhook did not receive “resolved” and then “firing”.
-    fr: Le webhook n'a pas reçu « resolved » puis « firing ».
+  - en: After the start, the webhook did not receive “resolved” and then “firing”.
+    fr: Après le démarrage, le webhook n'a pas reçu « resolved » puis « firing ».
   - en: Find the cause
     fr: Trouver la cause
   - en: The app was down all the time, and the restart took only a moment. Still, the webhook received “resolved”.

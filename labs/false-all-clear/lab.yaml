@@ -208,7 +208,7 @@ steps:
         tolerance: 3s
         pass: “Firing” came again {{elapsed}} after the start. For a while the restarted Prometheus had not sent the alert, so it had counted as resolved.
         fail:
-          - say: The webhook did not receive “resolved” and then “firing”.
+          - say: After the start, the webhook did not receive “resolved” and then “firing”.
     demo:
       scenes:
         - id: plan

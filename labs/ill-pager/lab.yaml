@@ -127,8 +127,8 @@ steps:
         title: Both Alertmanagers have tried
         points: 5
         all:
-          - event: {kind: notification.failed, at: alertmanager-1}
-          - event: {kind: notification.failed, at: alertmanager-2}
+          - event: {kind: notification.failed, at: alertmanager-1, match: {instance: "app-1:8080"}}
+          - event: {kind: notification.failed, at: alertmanager-2, match: {instance: "app-1:8080"}}
         eventually: {within: {workshop: 80s, classroom: 7s}}
         tolerance: 3s
         pass: Neither Alertmanager could deliver, and both will try again.

@@ -118,6 +118,7 @@ steps:
             say: You have changed the manifest already. This step needs the original one, so {{do again}}.
           - when: {event: {kind: node.started, at: prometheus-1}}
             say: prometheus-1 has started again. Keep watching it.
+            progress: true
           - when: {event: {kind: node.started, at: prometheus-0}}
             say: That was prometheus-0. {{do again}}, and kill prometheus-1.
           - say: Kill prometheus-1.

@@ -307,6 +307,7 @@ steps:
             say: You stopped or restarted an Alertmanager, in this step or an earlier one. So it wrote a snapshot of its silences. {{do again}}, and only kill both.
           - when: {any: [{node: {name: alertmanager-1, state: killed}}, {node: {name: alertmanager-2, state: killed}}]}
             say: One Alertmanager is still running. Kill it as well.
+            progress: true
           - say: Both Alertmanagers are still running.
 
   - id: lost

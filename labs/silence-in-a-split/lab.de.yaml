@@ -273,5 +273,5 @@ texts:
     de: Prometheus wiederholt „resolved“ nur 15 Minuten lang.
   - en: After two hours, nothing is left to send. People check `send_resolved`, but that setting cannot help.
     de: Nach zwei Stunden gibt es nichts mehr zu senden. Viele prüfen `send_resolved`, aber diese Einstellung hilft nicht.
-  - en: A silence hides alerts about other machines, too. Expire it, and silence only alertname="AppDown".
-    de: Eine Silence verbirgt auch Alarme über andere Maschinen. Beende sie und schalte nur alertname="AppDown" stumm.
+  - en: A silence hides other alerts than AppDown, too. Expire it, and silence only alertname="AppDown".
+    de: Eine Silence verbirgt auch andere Alarme als AppDown. Beende sie und schalte nur alertname="AppDown" stumm.

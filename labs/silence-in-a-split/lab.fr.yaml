@@ -273,5 +273,5 @@ texts:
     fr: Prometheus ne renvoie « resolved » que pendant 15 minutes.
   - en: After two hours, nothing is left to send. People check `send_resolved`, but that setting cannot help.
     fr: Après deux heures, il ne reste rien à envoyer. On vérifie `send_resolved`, mais ce réglage n’y peut rien.
-  - en: A silence hides alerts about other machines, too. Expire it, and silence only alertname="AppDown".
-    fr: Un silence cache aussi des alertes sur d'autres machines. Terminez-le et ne mettez sous silence que alertname="AppDown".
+  - en: A silence hides other alerts than AppDown, too. Expire it, and silence only alertname="AppDown".
+    fr: Un silence cache aussi d'autres alertes que AppDown. Terminez-le et ne mettez sous silence que alertname="AppDown".

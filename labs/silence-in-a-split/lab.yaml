@@ -119,7 +119,7 @@ steps:
           - when: {am.silence: {at: alertmanager-1, covers: *appDown, state: active}}
             say: alertmanager-1 has a silence for AppDown. {{do again}}, and create the silence on alertmanager-2 only.
           - when: *hidesOthers
-            say: A silence hides alerts about other machines, too. Expire it, and silence only alertname="AppDown".
+            say: A silence hides other alerts than AppDown, too. Expire it, and silence only alertname="AppDown".
           - when:
               all:
                 - am.silence: {at: alertmanager-2, state: active}

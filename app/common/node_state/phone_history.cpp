@@ -81,7 +81,8 @@ PhoneState PhoneHistory::at(const std::string& receiver, Time moment, bool expec
         out.recentNotifications.back().isFromEarlierStep = notification.at <= countFrom;
         if (notification.kind != Kind::Failed) {
             failuresFrom = out.recentNotifications.size();
-            out.isRinging = out.isRinging || moment - notification.at < recentHighlightDuration;
+            out.isRinging =
+                out.isRinging || (notification.at > countFrom && moment - notification.at < recentHighlightDuration);
         }
     }
     if (expectsHeartbeat)

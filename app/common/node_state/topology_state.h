@@ -102,7 +102,7 @@ struct PhoneNotification {
 struct PhoneState {
     int receivedCount = 0; ///< The number of notifications that the receiver has got since the start of the run.
     std::vector<PhoneNotification> recentNotifications = {}; ///< The receiver's latest notifications, newest first.
-    /// True if the receiver's phone icon is shown ringing, because a notification arrived less than
+    /// True if the receiver's phone icon is shown ringing, because a counted notification arrived less than
     /// recentHighlightDuration ago.
     bool isRinging = false;
     Time silentSince = zeroTime; ///< Time of the last heartbeat if the next one is overdue, otherwise zeroTime.

@@ -2,7 +2,9 @@
 
 #include "exercise/predicate.h"
 #include "host/vocabulary.h"
+#include "lab/runner/expected_commands.h"
 #include "lab/runner/runner.h"
+#include "lab/words/event_text.h"
 
 #include <algorithm>
 #include <utility>
@@ -65,6 +67,9 @@ void DecidingMoments::onEvent(const Event& event)
         progress.chosenByLab = {.event = event};
         progress.chosenDueAt = event.at + step->moment.after;
     }
+    if (isStudentAction(event) && event.kind != kind::answerGiven && formatEventAsCommand(event) &&
+        !isAcceptedByStep(*step, event, m_evidence))
+        progress.lastCorrection = event.id;
     progress.hasJustPassed = progress.hasJustPassed || event.kind == kind::stepPassed;
 }
 
@@ -122,8 +127,9 @@ DecidingMoments::PassedStep DecidingMoments::finishStep(std::size_t index)
     const auto& step = m_evidence.exercise().steps[index];
     const auto progress = std::exchange(m_progress[index], {});
     const auto& [event, snapshot] = progress.chosenByLab.snapshot ? progress.chosenByLab : progress.ofChecks;
+    const bool holdsMoment = snapshot && event.id >= progress.lastCorrection;
     PassedStep out;
-    if (snapshot) {
+    if (holdsMoment) {
         const bool hasLaterOutcome = progress.outcome && progress.outcome->now > snapshot->now;
         out.moment = std::make_shared<const DecidingMoment>(DecidingMoment{.snapshot = snapshot,
             .step = int(index),
@@ -133,7 +139,7 @@ DecidingMoments::PassedStep DecidingMoments::finishStep(std::size_t index)
     for (const auto& name : step.moment.highlight)
         if (const auto node = resolveName(name, m_evidence))
             out.highlightedNodes.insert(*node);
-    if (snapshot && step.moment.highlight.empty() && m_evidence.exercise().node(actingNodeOf(event)))
+    if (holdsMoment && step.moment.highlight.empty() && m_evidence.exercise().node(actingNodeOf(event)))
         out.highlightedNodes.insert(actingNodeOf(event));
     out.isJudgedOnCopy = event.kind == kind::drillEnded;
     return out;

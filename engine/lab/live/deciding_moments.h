@@ -44,6 +44,8 @@ private:
         bool awaitsChosenEvent = true; ///< False once the event of StepMoment::on has happened in this attempt.
         std::size_t passedCount = 0; ///< The number of passed checks that observe the cluster.
         SnapshotPtr outcome; ///< The cluster at the last change of `passedCount`.
+        /// The student's latest command that the solution does not have. An earlier picture shows what they gave up.
+        EventId lastCorrection = 0;
         bool hasJustPassed = false;
     };
     struct PassedStep {

@@ -449,7 +449,8 @@ void SessionView::fillAlertmanagerView(const Fleet::NodeSlot& slot, NodeView& ou
     const auto& name = slot.spec->name;
     for (const auto& other : m_fleet.slots()) // a node that has never run is not missing
         out.membersExpected += other.spec->kind == NodeKind::Alertmanager && other.startedEvent != 0;
-    if (const auto* status = latestResponse(name, "/api/v2/status")) {
+    const auto* status = latestResponse(name, "/api/v2/status");
+    if (status) {
         const auto& cluster = status->json["cluster"];
         std::set<std::string> members; // By address: a restarted peer has two names until the old one is declared dead.
         for (std::size_t i = 0; i < cluster["peers"].size(); ++i)
@@ -466,7 +467,10 @@ void SessionView::fillAlertmanagerView(const Fleet::NodeSlot& slot, NodeView& ou
             out.peerWaitSeconds = out.position *
                 seconds(flagOf(slot.startArguments, "cluster.peer-timeout").value_or(alertmanager::defaultPeerTimeout));
     }
-    if (!out.clusterReady)
+    // A node that has just been resumed has not answered yet, but it has settled before.
+    const bool isReadyWithoutAnswer =
+        !status && findLastEventAfter(m_events, kind::clusterSettled, name, slot.startedEvent);
+    if (!out.clusterReady && !isReadyWithoutAnswer)
         out.state = NodeState::Settling;
     if (const auto* silences = latestResponse(name, "/api/v2/silences")) {
         out.silencesActive = countState(silences->json, "active");
@@ -475,7 +479,7 @@ void SessionView::fillAlertmanagerView(const Fleet::NodeSlot& slot, NodeView& ou
     const auto text = out.clusterReady
         ? I18n::tr("ready, %1 of %n peer|ready, %1 of %n peers", nullptr, out.membersExpected)
         : I18n::tr("settling, %1 of %n peer|settling, %1 of %n peers", nullptr, out.membersExpected);
-    out.stateText = formatText(text, {std::to_string(out.members)});
+    out.stateText = isReadyWithoutAnswer ? I18n::tr("ready") : formatText(text, {std::to_string(out.members)});
     fillAlertmanagerBadge(
         out, m_world.now(), findLastEventAfter(m_events, kind::notificationSent, name, slot.startedEvent));
 }

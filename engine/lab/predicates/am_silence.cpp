@@ -41,21 +41,21 @@ std::vector<SilenceEffect::LabelValues> readCoveredAlerts(const yaml::Node& list
 
 /// Estimates from the trace when the silence reached `state` on `node`. Uses the silence's last event for "expired",
 /// and its first event for any other state. Returns the current time if there is no such event.
-Time silenceStateSince(
+PredicateResult silenceStateSince(
     const std::string& id, const std::string& state, const std::string& node, const Evidence& evidence)
 {
     const auto isAboutSilence = [&](const Event& e) { return e.node == node && e.fieldText("id") == id; };
-    Time at = zeroTime;
+    const Event* cause = nullptr;
     const bool expired = state == "expired";
     for (const auto* kind : {kind::silenceCreated, kind::silenceMerged, kind::silenceExpired, kind::silenceUpdated}) {
         if (kind == kind::silenceExpired && !expired)
             continue;
         const auto* event =
             expired ? evidence.events().last(kind, isAboutSilence) : evidence.events().first(kind, 0, isAboutSilence);
-        if (event && (at == zeroTime || (expired ? event->at > at : event->at < at)))
-            at = event->at;
+        if (event && (!cause || (expired ? event->at > cause->at : event->at < cause->at)))
+            cause = event;
     }
-    return at == zeroTime ? evidence.now() : at;
+    return cause ? PredicateResult::since(*cause) : PredicateResult::yes(evidence.now());
 }
 
 class AmSilencePredicate final : public PerNodePredicate {
@@ -102,7 +102,7 @@ private:
             if (!equal)
                 return PredicateResult::unknown();
             if (*equal && !m_count.isSet())
-                return PredicateResult::yes(silenceStateSince(silence["id"].text(), m_state, node, evidence));
+                return silenceStateSince(silence["id"].text(), m_state, node, evidence);
             count += *equal ? 1 : 0;
         }
         return m_count.isSet() ? m_count.evaluate(count, *response) : PredicateResult::no();

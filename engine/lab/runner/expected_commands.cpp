@@ -103,6 +103,12 @@ const Event* findRepeatedAnchor(const Step& step, EventId anchor, const Evidence
     return isSolution ? nullptr : second;
 }
 
+bool isStudentAction(const Event& event)
+{
+    const auto actor = event.fieldText("by");
+    return actor == "student" || actor == "api";
+}
+
 bool isInSolution(const Step& step, EventId command, const Evidence& evidence)
 {
     const auto* event = findCommandEvent(command, evidence);

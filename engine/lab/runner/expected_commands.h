@@ -21,4 +21,7 @@ bool undoesCommand(const Event& event, const Event& earlier);
 /// started its clock. Returns nullptr if there is none, or if the step's solution has both commands.
 const Event* findRepeatedAnchor(const Step& step, EventId anchor, const Evidence& evidence);
 
+/// Returns true if `event` reports something that the student has done. A silence says only that it came by the API.
+bool isStudentAction(const Event& event);
+
 } // namespace halab::lab

@@ -84,7 +84,8 @@ bool outdatesCaption(const Event& event, const Event& earlier)
     constexpr std::chrono::milliseconds sameStepWindow{1500};
     const auto age = event.at - earlier.at;
     return undoesCommand(event, earlier) || endsReportedState(event, earlier) || takesDownNode(event, earlier) ||
-        (changesCluster(event) && age > sameCommandWindow) || (event.kind == kind::stepStarted && age > sameStepWindow);
+        (changesCluster(event) && age > sameCommandWindow) ||
+        ((event.kind == kind::stepStarted || event.kind == kind::labFinished) && age > sameStepWindow);
 }
 
 } // namespace

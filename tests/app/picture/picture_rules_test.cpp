@@ -54,7 +54,7 @@ public:
             if (wrongColors.contains(problem))
                 report("colour", {problem});
         judgeLabels(snapshot);
-        judgeCards();
+        judgeCards(true);
         report("deadline", m_deadlines.findProblems(*snapshot, runner));
     }
 
@@ -82,6 +82,10 @@ private:
                 m_notifications.push_back(event);
             if (event.kind == kind::nodeStarted || (event.kind == kind::configReloaded && event.fieldBool("ok")))
                 m_groupKeys[event.node].clear();
+            if (event.kind == kind::clusterSettled)
+                m_settledAt[event.node] = event.at;
+            else if (event.kind == kind::nodeStarted)
+                m_settledAt.erase(event.node);
             if (event.kind == kind::groupCreated || event.kind == kind::groupFlush)
                 m_groupKeys[event.node].insert(lab::formatGroupLabels(event.fieldText("group")));
         }
@@ -113,13 +117,19 @@ private:
         report("label on a projector", findMisplacedLabels(m_projector));
     }
 
-    void judgeCards()
+    void judgeCards(bool isPresent)
     {
+        for (const auto& node : m_view.snapshot()->nodes)
+            if (const auto settled = m_settledAt.find(node.name); node.state == lab::NodeState::Settling &&
+                settled != m_settledAt.end() && settled->second + std::chrono::seconds{1} < m_view.snapshot()->now)
+                report("card", {QString::fromStdString(node.name + " is shown as settling, but it has settled")});
         for (const auto& [node, card] : m_view.state().cards) {
-            if (card.log && m_view.state().parts.groupKeys)
+            if (card.log && m_view.state().parts.groupKeys && isPresent)
                 for (const auto& record : {card.log->newest, card.log->previous})
                     if (record && record->isKeyInUse != m_groupKeys[node].contains(record->groupKey))
                         report("card", {QString::fromStdString(node + " is wrong about the key " + record->groupKey)});
+            if (card.phone && card.phone->isRinging && card.phone->stepCount() == 0)
+                report("card", {QString::fromStdString(node + " rings, but counts no notification")});
             for (const auto& shown : card.phone.value_or(PhoneState()).recentNotifications)
                 if (shown.kind != PhoneNotification::Kind::Failed && !hasArrived(shown, node))
                     report("card", {QString::fromStdString(node + " has not received " + shown.title)});
@@ -161,6 +171,7 @@ private:
             if (!test::isEvidenceOfStep(spec, moment->snapshot->now, runner))
                 report("moment", {"no check rests on the held moment"});
             judgeMomentEvent(*moment);
+            judgeCards(false);
             report("colour", m_colors.findProblems(m_view));
             report("label", findMisplacedLabels(m_view));
         }
@@ -205,6 +216,7 @@ private:
     test::DeadlineRule m_deadlines;
     std::vector<Event> m_notifications;
     std::map<std::string, std::set<std::string>> m_groupKeys; ///< The groups of each Alertmanager's configuration.
+    std::map<std::string, Time> m_settledAt; ///< By Alertmanager, since its last start.
     QStringList m_wrongColors;
     QString m_labelledContent;
     QMap<QString, QString> m_problems; ///< The full text, by the text without the detour.

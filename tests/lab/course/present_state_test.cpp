@@ -139,6 +139,17 @@ private Q_SLOTS:
             QCOMPARE(link.deadEnd, std::string());
     }
 
+    static void holdsNoPictureOfWhatTheStudentHasCorrected()
+    {
+        const lt::StudentRun run(lt::courseLabOptions("lose-one-prometheus"));
+        QVERIFY(lt::advanceToStep(*run, "one"));
+        run.runFor(std::chrono::seconds{10}); // only the question is open now
+        QVERIFY(lt::act(*run, "kill", "webhook"));
+        run->answer("why", "log");
+        const auto steps = run->snapshot().guide.steps;
+        QVERIFY(steps.at(1).moment && steps.at(2).isDone() && !steps.at(2).moment);
+    }
+
     static void hiddenFaultAppearsAfterTheDiagnosis()
     {
         const lt::StudentRun run(lt::courseLabOptions("tcp-is-not-enough"));

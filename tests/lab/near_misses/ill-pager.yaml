@@ -4,6 +4,11 @@
   do: [{stop: app-1}]
   for: 12s
   not: [c1]
+- step: down
+  name: the failed deliveries are about another app
+  do: [{stop: webhook}, {stop: app-2}, {wait: 10s}, {stop: app-1}]
+  for: 2s
+  not: [c1]
 - step: back
   name: the app is started instead of the receiver
   do: [{start: app-1}]

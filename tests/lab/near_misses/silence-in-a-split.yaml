@@ -89,7 +89,7 @@
     - silence.create: {at: alertmanager-2, matchers: '{severity="page"}'}
   for: 3s
   not: [made]
-  says: other machines
+  says: other alerts
 - step: cut
   name: the instance lacks its port
   silence: too_narrow

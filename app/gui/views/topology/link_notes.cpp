@@ -71,7 +71,12 @@ std::vector<PlacedLinkNote> placeLinkNotes(
     const qreal em = topology.cardStyle().em();
     for (const auto& note : notes) {
         const auto& route = topology.routeOf(topology.lineOf({.from = note.from, .to = note.to, .layer = note.layer}));
-        if (route.empty() || !topology.isLayerVisible(note.layer))
+        const auto isOnSameLink = [&](const PlacedLinkNote& other) {
+            return other.note.layer == note.layer &&
+                std::minmax(other.note.from, other.note.to) == std::minmax(note.from, note.to);
+        };
+        const bool needsNoName = note.kind == LinkNote::Kind::Name && std::ranges::any_of(out, isOnSameLink);
+        if (route.empty() || !topology.isLayerVisible(note.layer) || needsNoName)
             continue;
         const QFontMetricsF metrics(linkNoteFont(topology, note));
         const bool isLevel = std::abs(route.front().y - route.back().y) < em;

@@ -4,6 +4,7 @@
 #include "gui/session/lab_controller.h"
 #include "lab/live/drill_recording.h"
 #include "lab/runner/drill_action_runner.h"
+#include "lab/runner/expected_commands.h"
 
 #include <QPointer>
 
@@ -18,11 +19,7 @@ MomentHold::MomentHold(LabController& controller, QObject* parent)
 {
     connect(&controller, &LabController::pauseChanged, this, &MomentHold::refresh);
     connect(&controller, &LabController::eventsArrived, this, [this](const lab::EventBatch& events) {
-        const auto isOwnAction = [](const Event& event) {
-            const auto actor = event.fieldText("by");
-            return actor == "student" || actor == "api";
-        };
-        if ((m_moment || m_shownCopy) && std::ranges::any_of(*events, isOwnAction))
+        if ((m_moment || m_shownCopy) && std::ranges::any_of(*events, lab::isStudentAction))
             release();
     });
 }

@@ -9,6 +9,7 @@
 #include "gui/workspace/panes/lab_panes.h"
 #include "gui/workspace/panes/run_panes.h"
 #include "host/vocabulary.h"
+#include "lab/runner/expected_commands.h"
 
 #include <QApplication>
 
@@ -74,10 +75,7 @@ void StepDirector::addEvents(const lab::EventBatch& events)
 
 void StepDirector::noteActions(const lab::EventBatch& events)
 {
-    const auto isStudentAction = [](const Event& event) {
-        return event.fieldText("by") == "student" || event.fieldText("by") == "api";
-    };
-    m_hasStudentActed = m_hasStudentActed || std::ranges::any_of(*events, isStudentAction);
+    m_hasStudentActed = m_hasStudentActed || std::ranges::any_of(*events, lab::isStudentAction);
 }
 
 void StepDirector::showPause()
