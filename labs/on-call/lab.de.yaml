@@ -251,6 +251,8 @@ texts:
     de: "Ein stundenlanger Ausfall, ohne mon-2"
   - en: "This machine did not page, or no longer fires the alert so late in an outage."
     de: "Diese Maschine hat nicht alarmiert, oder ihr Alarm feuert so spät in einem Ausfall nicht mehr."
+  - en: "When an alert ends, the pager no longer says “resolved” in time."
+    de: "Wenn ein Alarm endet, meldet der Pager nicht mehr rechtzeitig „resolved“."
   - en: "The critical alerts of other teams do not reach the pager."
     de: "Die kritischen Alarme anderer Teams erreichen den Pager nicht."
   - en: "A mere warning of another team rings the pager."

@@ -251,6 +251,8 @@ texts:
     fr: "Une panne de plusieurs heures, sans mon-2"
   - en: "This machine did not page, or no longer fires the alert so late in an outage."
     fr: "Cette machine n’a pas appelé, ou son alerte n’est plus active si tard dans une panne."
+  - en: "When an alert ends, the pager no longer says “resolved” in time."
+    fr: "Quand une alerte se termine, le pager ne dit plus « resolved » à temps."
   - en: "The critical alerts of other teams do not reach the pager."
     fr: "Les alertes critiques des autres équipes n’atteignent pas le pager."
   - en: "A mere warning of another team rings the pager."

@@ -98,7 +98,7 @@ steps:
               without: [shop, mon-2]
               anchor: {kind: step.started}
               do:
-                - alert.post: {at: &senders [prometheus-1, prometheus-2], labels: {alertname: DiskFull, team: storage, severity: critical}}
+                - alert.post: {at: &senders [prometheus-1, prometheus-2], labels: {alertname: DiskFull, team: storage, severity: critical}, lasts: 40s}
                 - alert.post: {at: *senders, labels: {alertname: ExportLate, team: data, severity: warning}}
                 - alert.post: {at: *senders, labels: {alertname: QueueLong, team: search, severity: warning}}
               checks:
@@ -123,6 +123,11 @@ steps:
                   eventually: {within: 25s}
                   fail:
                     - say: The critical alerts of other teams do not reach the pager.
+                - id: others-resolved
+                  notification: {receiver: pager, status: resolved, about: DiskFull}
+                  eventually: {within: 6m} # the default group_interval is 5m
+                  fail:
+                    - say: When an alert ends, the pager no longer says “resolved” in time.
                 - id: others-asleep
                   notification: {receiver: pager, about: [ExportLate, QueueLong]}
                   never: {until: 25s}
