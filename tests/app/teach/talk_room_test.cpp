@@ -7,6 +7,7 @@
 #include "support/real_time.h"
 #include "support/voting_phone.h"
 
+#include <QLabel>
 #include <QLineEdit>
 #include <QSignalSpy>
 
@@ -105,7 +106,9 @@ private Q_SLOTS:
         student.join(endpointOf(room.host()), "Anna");
         QVERIFY(room.advanceToVote() && test::waitFor([&] { return card.isVisible(); }));
         QVERIFY(room.projector().findChild<QWidget*>("timingMark")->isVisible());
-        card.findChild<QPushButton*>("ballotChoice1")->click();
+        for (auto* text : card.findChildren<QLabel*>())
+            if (text->buddy() == card.findChild<QPushButton*>("ballotChoice1"))
+                QTest::mouseClick(text, Qt::LeftButton);
         QVERIFY(test::waitFor([&] { return room.status() == "1 of 1 have voted."; }));
         QVERIFY(room.frame().votes.isEmpty());
         const QMap<QString, int> expected{{QString::fromStdString(room.frame().scene.question.choices[1].id), 1}};

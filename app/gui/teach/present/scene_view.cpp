@@ -65,7 +65,7 @@ void SceneView::showFrame(const SceneFrame& frame)
     const bool hasLargeStatus = isTitle && !m_isVoteScene;
     auto texts = sceneTextsOf(frame);
     if (!hasLargeStatus)
-        texts.details = (QStringList(texts.details) + frame.room.status).join(u' ').trimmed();
+        texts.details = (texts.details + u' ' + frame.room.status.join(QStringLiteral(" · "))).trimmed();
     m_caption->setTexts(texts);
     if (isTitle)
         texts.lead = (labTextAsLine(scene.headline) + u' ' + texts.lead).trimmed();

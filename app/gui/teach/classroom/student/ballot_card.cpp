@@ -6,7 +6,9 @@
 #include "gui/kit/widgets/wrap_label.h"
 
 #include <QAccessible>
+#include <QEvent>
 #include <QGridLayout>
+#include <QLabel>
 #include <QLineEdit>
 #include <QPushButton>
 #include <QVBoxLayout>
@@ -77,11 +79,24 @@ void BallotCard::rebuildChoices()
         button->setObjectName(QStringLiteral("ballotChoice%1").arg(index));
         button->setAccessibleName(sanitizeLine(choice));
         connect(button, &QPushButton::clicked, this, [this, index] { vote(std::to_string(index)); });
+        label->setBuddy(button);
+        label->installEventFilter(this);
         grid->addWidget(button, index, 0);
         grid->addWidget(label, index, 1);
         m_choices << button;
     }
     static_cast<QVBoxLayout*>(layout())->insertWidget(1, m_choiceArea);
+}
+
+/// Lets a click on the text of a choice press its button.
+bool BallotCard::eventFilter(QObject* watched, QEvent* event)
+{
+    const auto* label = qobject_cast<QLabel*>(watched);
+    if (event->type() != QEvent::MouseButtonPress || !label)
+        return false;
+    if (auto* button = qobject_cast<QPushButton*>(label->buddy()))
+        button->click();
+    return true;
 }
 
 void BallotCard::setBallot(const classroom::Ballot& ballot)

@@ -24,6 +24,9 @@ public:
 Q_SIGNALS:
     void voted(const halab::classroom::Vote& vote);
 
+protected:
+    bool eventFilter(QObject* watched, QEvent* event) override;
+
 private:
     void rebuildChoices();
     void vote(const std::string& answer);
