@@ -310,7 +310,7 @@ incidents:
           fail:
             - when: {notification: *allClear}
               say: The pager said “resolved” while {{shop}} was still down.
-            - say: The pager never said “resolved”.
+            - say: The pager did not say “resolved” in time.
         - *pair
     resolved-in-upgrade:
       <<: *resolved

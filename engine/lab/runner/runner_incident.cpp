@@ -17,7 +17,7 @@ void Runner::followTry()
     auto& progress = m_steps.front();
     auto& attempt = progress.attempt;
     const EventId reset = m_try->takeReset();
-    if (isIncidentRepaired())
+    if (reset == 0 && isIncidentRepaired())
         return;
     if (reset != 0) {
         attempt.restart(StepAttempt::RestartCause::Edited, reset);

@@ -223,6 +223,21 @@ private Q_SLOTS:
         }
     }
 
+    static void changeBeforeTheAnswerNeedsAnotherTry()
+    {
+        const auto session = it::open({.seed = halab::test::incidentWith("gossip-blocked")});
+        const auto asksForCause = [&] { return session->snapshot().guide.incident->report->asksForCause; };
+        it::repairLikeTheLab(*session);
+        QVERIFY(it::repeatOutage(*session) && asksForCause());
+        editRoutes("route.repeat_interval", "3h")(*session);
+        it::pass(*session, 5s);
+        QVERIFY(!asksForCause());
+        session->answer("where", "network");
+        session->answer("machine", "both");
+        QVERIFY(!session->runner().isFinished());
+        QVERIFY(it::repeatOutage(*session));
+    }
+
     static void onlyNamingTheCauseSolvesIt_data()
     {
         QTest::addColumn<QString>("cause");

@@ -87,14 +87,14 @@ void PagerCard::paintEvent(QPaintEvent* /*event*/)
     paintMessages(painter, area);
 }
 
-/// Draws the newest messages that fit.
+/// Draws the first messages that fit. The pages come before their “resolved”.
 void PagerCard::paintMessages(QPainter& painter, QRectF area) const
 {
     const auto& colors = Theme::instance().colors();
     const qreal em = Theme::letter(), height = pagerMessageHeight * em, gap = 0.2 * em;
     const auto& messages = m_outage.messages;
     const auto count = std::min(messages.size(), std::size_t(std::max(0.0, area.height() / (height + gap))));
-    for (auto i = messages.size() - count; i < messages.size(); ++i) {
+    for (std::size_t i = 0; i < count; ++i) {
         const QRectF box(area.left(), area.top() + gap, area.width(), height);
         area.setTop(box.bottom());
         painter.setPen(colors.hairline);
