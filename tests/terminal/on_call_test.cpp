@@ -66,7 +66,7 @@ private Q_SLOTS:
         QVERIFY2(board.contains("Gossip blocked (") && board.contains("1 hint") && !board.contains("Wrong port"),
             lesson.transcriptEnd().constData());
         QVERIFY(lesson.type("take 999").contains("Type the number of a tile"));
-        lesson.type(("take " + std::to_string(halab::test::onCallCauses().size())).c_str(), 1min);
+        lesson.type("take " + std::to_string(halab::test::onCallCauses().size()), 1min);
         QCOMPARE(lesson.session().exercise().incident->cause.level, 3);
         QVERIFY2(lesson.textSince().contains("More than one thing is wrong"), lesson.transcriptEnd().constData());
     }

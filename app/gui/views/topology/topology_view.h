@@ -21,6 +21,7 @@
 #include "gui/views/topology/message_layer.h"
 #include "gui/views/topology/node_card_style.h"
 
+#include <QPainterPath>
 #include <QPixmap>
 #include <QRegion>
 #include <QWidget>

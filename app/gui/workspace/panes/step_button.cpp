@@ -19,6 +19,7 @@
 
 #include <QEvent>
 #include <QStackedWidget>
+#include <QToolButton>
 
 #include <algorithm>
 #include <utility>
