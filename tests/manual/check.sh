@@ -1,5 +1,6 @@
 #!/usr/bin/env bash
-# check.sh BIN_FOLDER: tests README.md and docs/ against the program. ctest runs it as scripts.manual.
+# check.sh BIN_FOLDER [PAGE...]: tests README.md and docs/ against the program. ctest runs it as scripts.manual.
+# With PAGE, such as docs/pair.md, it tests only those pages, and not whether README.md lists them.
 #
 # - Relative links and anchors must resolve, and every page and image must be linked.
 # - Each flag that follows `halab COMMAND` must be in that command's help.
@@ -9,7 +10,8 @@
 # - Generated tables must be what reference.sh prints.
 set -euo pipefail
 export LC_ALL=C.UTF-8
-bin=$(realpath "${1:?usage: check.sh BIN_FOLDER}")
+bin=$(realpath "${1:?usage: check.sh BIN_FOLDER [PAGE...]}")
+shift
 PATH=$bin:$PATH
 cd "$(dirname "${BASH_SOURCE[0]}")/../.."
 scratch=$(mktemp -d)
@@ -91,21 +93,37 @@ check_commands() {
     done <<<"$(<"$page")"
 }
 
-for page in ./*.md docs/*.md tests/*.md; do
+check_page() {
+    local page=$1
     check_links "$page"
-done
-for page in README.md docs/*.md; do
+    [[ $page == README.md || $page == docs/* ]] || return 0
     check_flags "$page"
     check_commands "$page"
-done
-for page in docs/*.md; do
-    grep -qF "($page)" README.md || fail "README.md does not list $page"
     tests/manual/reference.sh "$bin" "$page" | cmp -s - "$page" ||
         fail "$page is out of date. Run: tests/manual/reference.sh $bin $page >new.md && mv new.md $page"
+}
+
+check_whole_manual() {
+    local page image
+    for page in *.md docs/*.md tests/*.md; do
+        check_page "$page"
+    done
+    for page in docs/*.md; do
+        grep -qF "($page)" README.md || fail "README.md does not list $page"
+    done
+    for image in docs/images/*; do
+        grep -qF "${image#docs/})" README.md docs/*.md || fail "no page shows $image"
+    done
+    [ "$blocks" -gt 0 ] || fail "no code block was run"
+}
+
+[ $# -gt 0 ] || check_whole_manual
+for page in "$@"; do
+    if [ -f "$page" ]; then
+        check_page "$(realpath --relative-to=. "$page")"
+    else
+        fail "$page does not exist. Name a page by its path in the repository, such as docs/pair.md."
+    fi
 done
-for image in docs/images/*; do
-    grep -qF "${image#docs/})" README.md docs/*.md || fail "no page shows $image"
-done
-[ "$blocks" -gt 0 ] || fail "no code block was run"
 echo "$blocks code blocks run, $failures failures"
 [ "$failures" = 0 ]
