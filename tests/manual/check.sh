@@ -7,6 +7,7 @@
 # - A block marked `sh` must succeed.
 # - A block marked `console` is "$ COMMAND", optionally with "# exit code N", and lines that the output must contain
 #   in this order. "…" matches any text.
+# - The blocks marked `console terminal` are one interactive session, which terminal.sh plays.
 # - Generated tables must be what reference.sh prints.
 set -euo pipefail
 export LC_ALL=C.UTF-8
@@ -77,6 +78,13 @@ run_block() {
     done <<<"${expected_text//…/$'\n'}"
 }
 
+check_terminal_session() {
+    local page=$PWD/$1 folder=$2 player=$PWD/tests/manual/terminal.sh count output
+    count=$(grep -cxF "${fence}console terminal" "$page") || return 0
+    blocks=$((blocks + count))
+    output=$(cd "$folder" && "$player" "$page" 2>&1) || fail "${output#"$PWD/"}"
+}
+
 # Runs a page's blocks in order, in a new folder with copies of the samples.
 check_commands() {
     local page=$1 folder=$scratch/pages/$1 line number=0 language='' lines=()
@@ -91,6 +99,7 @@ check_commands() {
         case $language in sh | console) run_block "$page:$number" "$folder" "$language" "${lines[@]}" ;; esac
         language=${line#"$fence"} lines=()
     done <<<"$(<"$page")"
+    check_terminal_session "$page" "$folder"
 }
 
 check_page() {
