@@ -33,6 +33,8 @@ struct DrillOutput {
 
     /// Returns 0 (pass), 1 (a finding that `failOn` covers) or 2 (inconclusive). An interrupted drill never passes.
     int exitCode() const;
+    /// Returns the exit code for the default of --fail-on.
+    int defaultExitCode() const;
     /// Returns the report in `format`, a name from lint::outputFormats.
     std::string render(std::string_view format) const;
 };
