@@ -4,33 +4,12 @@
 // should repair the problem. The edits are only suggestions; no file is changed. If a file does not have the expected
 // form, only the location is added.
 
-#include "lint/rule.h"
-#include "rootcause/cause.h"
-#include "rootcause/finding_context.h"
+#include "rootcause/cause_edits.h"
 
 #include <set>
 
 namespace halab::rootcause {
 
-/// Adds `location` and the text of its line to `cause`. Does nothing if `cause` already has that line or has four
-/// locations.
-void addLocation(const FindingContext& context, RootCause& cause, const SourceLocation& location);
-/// Adds the results of `halab check` to `cause`. Uses the first rule in `rules` that has findings, and copies their
-/// locations, edits and advice. Returns that rule's first finding, or nullptr if no rule has any.
-const lint::CheckFinding* addCheckFinding(
-    const FindingContext& context, RootCause& cause, std::initializer_list<std::string_view> rules);
-
-/// Replaces the advice with that for the lint rule `rule`, if there is one in the syntax of the file that defines
-/// `node`.
-void useAdviceOfRule(
-    const FindingContext& context, RootCause& cause, const lint::LintRule& rule, const std::string& node);
-
-/// Lets the drill try `settings`, unless `cause` already has edits that make the change in the user's files.
-void trySettings(RootCause& cause, std::vector<SettingChange> settings);
-
-/// Suggests changing `flag` to `value` on every server of this kind that already sets the flag.
-void setFlag(const FindingContext& context, RootCause& cause, deploy::ServerKind kind, std::string_view flag,
-    const std::string& value);
 /// Adds an edit to `cause` that sets the YAML key `key` to `duration` in the configuration of `node`. `map` is where
 /// the key's mapping begins.
 void setDuration(const FindingContext& context, RootCause& cause, const std::string& node, const SourceLocation& map,
