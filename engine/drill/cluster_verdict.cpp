@@ -3,6 +3,7 @@
 #include "base/i18n.h"
 #include "base/ranges.h"
 #include "base/text.h"
+#include "drill/texts.h"
 
 #include <algorithm>
 #include <array>
@@ -13,14 +14,9 @@ namespace halab::drill {
 
 namespace {
 
-struct VerdictTerm {
-    std::string_view keyword;
-    const char* text;
-};
-
 // Each table is indexed by its enum.
 
-constexpr auto partTerms = std::to_array<VerdictTerm>({
+constexpr auto partTerms = std::to_array<KeywordEntry>({
     {"nothing", I18n::trNoop("Nothing at all")},
     {"prometheus", I18n::trNoop("A Prometheus")},
     {"alertmanager", I18n::trNoop("An Alertmanager")},
@@ -34,7 +30,7 @@ constexpr auto partTerms = std::to_array<VerdictTerm>({
     {"everything", I18n::trNoop("Everything")},
 });
 
-constexpr auto effectTerms = std::to_array<VerdictTerm>({
+constexpr auto effectTerms = std::to_array<KeywordEntry>({
     {"not-judged", I18n::trNoop("not judged")},
     {"one-page", I18n::trNoop("one page")},
     {"heartbeat-stops", I18n::trNoop("the heartbeat stops")},
@@ -175,11 +171,11 @@ std::vector<VerdictRow> listVerdictRows(const DrillReport& report)
     return out;
 }
 
-std::string titleOf(FailedPart part) { return I18n::tr(partTerms.at(static_cast<std::size_t>(part)).text); }
+std::string titleOf(FailedPart part) { return I18n::tr(partTerms.at(static_cast<std::size_t>(part)).description); }
 
 std::string describeEffect(const VerdictRow& row)
 {
-    const std::string text = I18n::tr(effectTerms.at(static_cast<std::size_t>(row.effect)).text);
+    const std::string text = I18n::tr(effectTerms.at(static_cast<std::size_t>(row.effect)).description);
     const bool isInDoubt = row.tone == VerdictTone::Unknown && row.effect != FailureEffect::NotJudged;
     return isInDoubt ? formatText(I18n::tr("%1 (not certain)"), {text}) : text;
 }

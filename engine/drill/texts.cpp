@@ -15,11 +15,6 @@ namespace halab::drill {
 
 namespace {
 
-struct KeywordEntry {
-    std::string_view keyword;
-    const char* description;
-};
-
 // Each table is indexed by its enum.
 
 constexpr auto promiseTexts = std::to_array<KeywordEntry>({
