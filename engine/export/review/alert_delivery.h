@@ -1,6 +1,6 @@
 #pragma once
 
-// Where one alert goes in a deployment. AlertingSetup computes it.
+// The result of routing one alert through a deployment, as AlertingSetup computes it.
 
 #include "base/time.h"
 #include "model/labels.h"

@@ -1,6 +1,6 @@
 #pragma once
 
-// Words who gets the alerts of one rule, for REPORT.md. Not translated.
+// Describes which receivers get the alerts of one rule, for REPORT.md. The texts are not translated.
 
 #include "export/review/alert_routing.h"
 
