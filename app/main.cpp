@@ -52,7 +52,7 @@ constexpr Subcommand subcommands[] = {
     {"Teach", "serve", "serve the web app, so that browsers can run HA Lab", halab::app::servePage, Loop::Plain},
     {"Teach", "pack", "write the web app with the exercises you choose, as a folder or a SCORM package", halab::app::packPage, Loop::Plain},
     {"Operate", "check", "find what keeps a deployment from being highly available", halab::app::checkDeployment, Loop::Plain},
-    {"Operate", "drill", "try each failure on a simulated copy, and find the one that loses an alert", halab::app::drillDeployment, Loop::Plain},
+    {"Operate", "drill", "simulate each failure, and find the ones that lose an alert", halab::app::drillDeployment, Loop::Plain},
     {"Operate", "pair", "make a pair of your single servers, as a patch for your own files", halab::app::pairDeployment, Loop::Plain},
     {"Operate", "test", "run unit tests: test rules FILE..., as promtool does, or test notifications FILE...", halab::app::testRules, Loop::Plain},
     {"Operate", "explain", "explain duplicate or missing notifications from your Alertmanagers' logs", halab::app::explainMessages, Loop::Plain},
@@ -69,7 +69,37 @@ bool isSubcommand(std::string_view word)
     return std::any_of(std::begin(subcommands), std::end(subcommands), [&](const auto& one) { return word == one.name; });
 }
 
-std::string helpPage()
+/// Returns the page of `halab --help`, which fits a terminal of 80 × 24.
+std::string shortHelpPage()
+{
+    constexpr std::string_view mainNames[] = {"labs", "run", "check", "drill", "pair", "export"};
+    constexpr std::size_t nameColumns = 8, lineColumnsMax = 79;
+    std::string mainLines, otherLines, line = " ";
+    for (const auto& subcommand : subcommands) {
+        const std::string name = subcommand.name;
+        if (std::ranges::find(mainNames, name) != std::end(mainNames)) {
+            mainLines += "  " + name + std::string(nameColumns - name.size(), ' ') + subcommand.about + "\n";
+            continue;
+        }
+        if (line.size() + name.size() + 2 > lineColumnsMax)
+            otherLines += std::exchange(line, " ") + "\n";
+        line += " " + name + ",";
+    }
+    line.pop_back();
+    return "usage: halab [LAB] [flags]       open the window, with a lab or your files\n"
+           "       halab SUBCOMMAND [flags]  work on the command line\n"
+           "       halab help SUBCOMMAND     show what a subcommand does, and its flags\n"
+           "       halab help --all          list all subcommands and the window's flags\n\n"
+           "HA Lab: learn how Prometheus and Alertmanager stay available.\n\n" +
+        mainLines + "\nOther subcommands:\n" + otherLines + line +
+        "\n\nStart here:\n"
+        "  halab               open the window, and click Start\n"
+        "  halab run 1         do the first exercise in this terminal\n"
+        "  halab run 2 --demo  watch a pair survive a stopped server\n";
+}
+
+/// Returns the page of `halab help --all`, from which cmake/manual_pages.cmake reads the subcommands.
+std::string fullHelpPage()
 {
     // A terminal gets each entry as one line, which is then wrapped to its width.
     const std::string lineBreak = halab::app::terminal::columns() ? " " : "\n" + std::string(37, ' ');
@@ -88,7 +118,7 @@ std::string helpPage()
             out += "\n" + std::string(group) + ":\n";
         out += "  " + std::string(subcommand.name).append(15 - std::string_view(subcommand.name).size(), ' ') + subcommand.about + "\n";
     }
-    return out + "\nFlags:\n  -h, --help     show this help; after a subcommand, show its flags\n"
+    return out + "\nFlags:\n  -h, --help     show a short help; after a subcommand, show its flags\n"
                  "      --version  show the version\n\n"
                  "Flags of the window:\n"
                  "      --class ADDRESS|CODE                 join a class; the teacher shows its address or code\n"
@@ -189,8 +219,9 @@ int dispatch(int argc, char** argv)
     if (first == "--complete")
         return completeFirstWord(arguments);
     if (first == "--help" || first == "-h" || first == "help") {
-        halab::app::terminal::page(helpPage());
-        if (first == "help" && arguments.size() > 1)
+        const bool wantsAll = arguments.size() > 1 && arguments[1] == "--all";
+        halab::app::terminal::page(wantsAll ? fullHelpPage() : shortHelpPage());
+        if (first == "help" && arguments.size() > 1 && !wantsAll)
             halab::app::terminal::line("There is no help on '" + arguments[1] + "'" + suggestFirstWord(arguments[1]));
         return 0;
     }

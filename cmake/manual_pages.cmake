@@ -22,7 +22,7 @@ endfunction()
 
 print_page(main ${BIN}/halab-window)
 string(APPEND main ".SH COMMANDS\n.B halab\n\\fIcommand\\fR [\\fIflags\\fR]\n.PP\nEach command has its own page.\n")
-execute_process(COMMAND ${BIN}/halab --help OUTPUT_VARIABLE help COMMAND_ERROR_IS_FATAL ANY)
+execute_process(COMMAND ${BIN}/halab help --all OUTPUT_VARIABLE help COMMAND_ERROR_IS_FATAL ANY)
 string(REGEX MATCHALL "\n  [a-z]+" commands "${help}")
 foreach(command ${commands})
     string(STRIP ${command} command)

@@ -52,7 +52,7 @@ private Q_SLOTS:
 
     void everyCommandHasWrappedHelp()
     {
-        const auto overview = QString::fromUtf8(runHalab("help").out);
+        const auto overview = QString::fromUtf8(runHalab("help --all").out);
         QVERIFY(overview.contains("\nOperate:\n  check "));
         QStringList commands{"test rules", "test notifications"};
         for (const auto& match : QRegularExpression("\n  ([a-z]+) ").globalMatch(overview))
@@ -68,6 +68,21 @@ private Q_SLOTS:
         pages.remove(QRegularExpression("--\\S{90,}"));
         for (const auto& line : pages.split('\n'))
             QVERIFY2(line.size() <= 100, qPrintable(line));
+    }
+
+    void helpFitsOneScreenAndLeadsToTheStart()
+    {
+        const auto help = QString::fromUtf8(runHalab("--help").out);
+        const auto lines = help.trimmed().split('\n');
+        QVERIFY2(lines.size() < 24, qPrintable(help)); // the shell's prompt needs a line
+        for (const auto& line : lines)
+            QVERIFY2(line.size() < 80, qPrintable(line));
+        const auto all = QString::fromUtf8(runHalab("help --all").out);
+        QVERIFY(all.contains("--present"));
+        for (const auto& match : QRegularExpression("\n  ([a-z]+) ").globalMatch(all))
+            QVERIFY2(help.contains(QRegularExpression(" " + match.captured(1) + "\\b")), qPrintable(match.captured(1)));
+        for (const auto& line : lines.last(3))
+            QVERIFY2(line.startsWith("  halab "), qPrintable(line));
     }
 
     void acceptsCurrentAndReleasedSpellings()

@@ -25,7 +25,7 @@ private Q_SLOTS:
 
     void everySubcommandHasManPage()
     {
-        const auto help = QString::fromUtf8(m_installation.runAsUser("halab", {"--help"}).out);
+        const auto help = QString::fromUtf8(m_installation.runAsUser("halab", {"help", "--all"}).out);
         const auto mainPage = readManPage("halab");
         static const QRegularExpression line("^  ([a-z]+) +\\w", QRegularExpression::MultilineOption);
         int commands = 0;
