@@ -101,7 +101,8 @@ std::string describeReleases(const ExportPlan& plan)
         "\n";
 }
 
-/// Says what tests/systems/try_export.sh has shown for the target. Keep it in step with docs/export.md.
+/// Says what tests/systems/try_export.sh has shown for the target. Keep it in step with
+/// docs/export-reference.md.
 std::string describeRealRuns(const PlatformTraits& platform)
 {
     if (platform.hasOperator)

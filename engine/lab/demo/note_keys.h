@@ -1,7 +1,7 @@
 #pragma once
 
 // The IDs under which a teacher's speaker notes are stored. They contain no displayed text, so a note survives a
-// rewording and a change of language. They are part of a stored format (docs/teaching.md).
+// rewording and a change of language. They are part of a stored format (docs/teaching-reference.md).
 
 #include "exercise/exercise.h"
 

@@ -63,7 +63,8 @@ class OnCallTest : public QObject {
     /// Returns the cause that the manual shows to teachers.
     static std::string manualsCause()
     {
-        const auto page = halab::makeMachineHost()->host().disk().read(lt::sourceFolder() + "/docs/on-call.md").value();
+        const auto page =
+            halab::makeMachineHost()->host().disk().read(lt::sourceFolder() + "/docs/lesson-reference.md").value();
         return QString::fromStdString(page).section("```yaml\n", 1).section("```", 0, 0).toStdString();
     }
 
