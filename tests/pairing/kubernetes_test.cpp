@@ -275,6 +275,29 @@ private Q_SLOTS:
         QVERIFY2(again.problem.empty() && again.files.empty(), printPair(again).c_str());
     }
 
+    void appliesTheKustomizationOfEachServer_data()
+    {
+        QTest::addColumn<QString>("subfolder");
+        QTest::newRow("siblings") << "";
+        QTest::newRow("different parents") << "/k8s";
+    }
+    void appliesTheKustomizationOfEachServer()
+    {
+        QFETCH(QString, subfolder);
+        const std::string prometheus = "prometheus" + subfolder.toStdString();
+        const std::string alertmanager = "alertmanager" + subfolder.toStdString();
+        const std::string all = readPairInput("deployments").at("monitoring.yaml");
+        const auto configMapStart = all.find("apiVersion: v1\nkind: ConfigMap");
+        const auto alertmanagerStart = all.rfind("apiVersion: apps/v1");
+        edit::FileTexts files{{prometheus + "/objects.yaml", all.substr(0, alertmanagerStart)},
+            {alertmanager + "/objects.yaml", all.substr(configMapStart)}};
+        replaceAll(files[alertmanager + "/objects.yaml"], "name: monitoring", "name: routes");
+        for (const std::string& folder : {prometheus, alertmanager})
+            files[folder + "/kustomization.yaml"] = "resources: [objects.yaml]\n";
+        verifyParts(printPair(pairing::planPair(deploy::readDeployment(files), {})),
+            {"apply -k " + prometheus, "apply -k " + alertmanager});
+    }
+
     void checkFindsWhatCannotStart_data()
     {
         QTest::addColumn<QString>("input");

@@ -47,6 +47,11 @@ private:
 
 auto identityOf(const Manifest& object) { return std::tuple(object.kind, object.nameSpace, object.name); }
 
+bool isKustomizationFile(const std::string& path)
+{
+    return fileNameOf(path).starts_with("kustomization.") || fileNameOf(path) == "Kustomization";
+}
+
 /// Returns true if the patch changes a file that the server reads, and that no chart or operator reloads.
 bool hasChangedFiles(const PairDraft& draft, const PairMember& member, bool isMountedAlone)
 {
@@ -116,7 +121,7 @@ public:
                 .actions = {action::CommitFiles{m_files,
                     isUndo ? "Remove the second monitoring servers" : "Run the monitoring servers as a pair"}}}};
         RolloutStep apply{.text = I18n::tr("Apply the files as you always do, for example:")};
-        if (fileNameOf(entryFile()).starts_with("kustomization.") || fileNameOf(entryFile()) == "Kustomization") {
+        if (isKustomizationFile(entryFile())) {
             for (const std::string& folder : listKustomizations())
                 addApplyAction(apply, folder, {.kustomization = folder.empty() ? "." : folder});
             return {apply};
@@ -205,14 +210,20 @@ private:
         return found == m_applied.end() ? nullptr : &*found;
     }
 
-    /// Returns the folder of the deployment's kustomization, and that of a sibling which has the other program.
+    /// Returns the folder of each kustomization that deploys a server of the pair.
     std::set<std::string> listKustomizations() const
     {
         std::set<std::string> out{folderOf(entryFile())};
-        for (const deploy::kubernetes::ManifestCluster& cluster : m_manifests.clusters())
-            if (cluster.file == entryFile())
-                for (const std::string& file : cluster.joinedFiles)
-                    out.insert(folderOf(file));
+        for (const deploy::kubernetes::ManifestCluster& cluster : m_manifests.clusters()) {
+            const auto isInCluster = [&](const PairMember& member) {
+                return deploy::entryFileOf(m_draft.input(), *member.server) == cluster.file;
+            };
+            if (!isKustomizationFile(cluster.file) || std::ranges::none_of(m_draft.members(), isInCluster))
+                continue;
+            out.insert(folderOf(cluster.file));
+            for (const std::string& file : cluster.joinedFiles)
+                out.insert(folderOf(file));
+        }
         return out;
     }
 
