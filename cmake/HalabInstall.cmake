@@ -4,8 +4,8 @@
 # app/CMakeLists.txt).
 
 set(HALAB_PAGE ${CMAKE_SOURCE_DIR}/build/web/page CACHE PATH "The page for browsers (web/build.sh), installed if it is there")
-set(HALAB_RELEASED 2027-01-03) # release date, repeated below in Debian's changelog format
-set(HALAB_RELEASED_LONG "Sun, 03 Jan 2027")
+set(HALAB_RELEASED 2027-01-05) # release date, repeated below in Debian's changelog format
+set(HALAB_RELEASED_LONG "Tue, 05 Jan 2027")
 set(share ${CMAKE_INSTALL_DATAROOTDIR})
 set(data ${CMAKE_INSTALL_DATADIR}/halab)
 set(doc ${CMAKE_INSTALL_DOCDIR})
@@ -48,12 +48,16 @@ foreach(folder site-functions vendor-completions)
     install(FILES resources/completion/_halab DESTINATION ${share}/zsh/${folder})
 endforeach()
 
-# The documentation keeps its directory layout so that relative links work.
-install(FILES README.md ARCHITECTURE.md CONTRIBUTING.md LICENSE resources/copyright DESTINATION ${doc})
-install(DIRECTORY docs DESTINATION ${doc} OPTIONAL)
-install(FILES tests/README.md DESTINATION ${doc}/tests)
-install(FILES tests/benchmarks/README.md DESTINATION ${doc}/tests/benchmarks)
-install(FILES labs/course.yaml DESTINATION ${doc}/labs)
-foreach(lab drained-together fewest-lines page-twice silence-sync)
-    install(FILES labs/${lab}/lab.yaml DESTINATION ${doc}/labs/${lab})
+# The documentation keeps its directory layout so that relative links work. The Help menu has its own copy, because
+# minimal systems leave out everything below share/doc.
+install(FILES resources/copyright DESTINATION ${doc})
+foreach(manual ${doc} ${data}/manual)
+    install(FILES README.md ARCHITECTURE.md CONTRIBUTING.md LICENSE DESTINATION ${manual})
+    install(DIRECTORY docs DESTINATION ${manual} OPTIONAL)
+    install(FILES tests/README.md DESTINATION ${manual}/tests)
+    install(FILES tests/benchmarks/README.md DESTINATION ${manual}/tests/benchmarks)
+    install(FILES labs/course.yaml DESTINATION ${manual}/labs)
+    foreach(lab drained-together fewest-lines page-twice silence-sync)
+        install(FILES labs/${lab}/lab.yaml DESTINATION ${manual}/labs/${lab})
+    endforeach()
 endforeach()

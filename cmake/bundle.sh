@@ -7,7 +7,7 @@ bundle_packages=(patchelf qt6-qpa-plugins libssl3)
 system_libraries='^(ld-linux.*|lib(c|m|dl|rt|pthread|resolv|gcc_s|stdc\+\+))\.so'
 
 # xcb also works on Wayland desktops, offscreen renders reports, and the input contexts are needed to type accents.
-bundled_plugins=(platforms/libqxcb.so platforms/libqoffscreen.so tls/libqopensslbackend.so
+bundled_plugins=(platforms/libqxcb.so platforms/libqoffscreen.so tls/libqopensslbackend.so imageformats/libqgif.so
     platforminputcontexts/libcomposeplatforminputcontextplugin.so platforminputcontexts/libibusplatforminputcontextplugin.so)
 
 bundled_fonts=(/usr/share/fonts/opentype/inter/Inter-{Regular,Italic,Medium,SemiBold,Bold}.otf

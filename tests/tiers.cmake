@@ -44,7 +44,7 @@ halab_exclude_from_quick_tier(extended
     alertmanager.cluster_tls alertmanager.gossip_spread app.charts app.code_in_texts app.configuration_pieces
     app.editing app.expression_answer app.expression_completion app.fault_commands app.fire_alert app.foreign_texts
     app.glossary app.group_cards app.kind_looks app.lab_pictures app.lab_search app.lane_layout app.lesson_notes
-    app.links app.linted app.looks app.new_lab app.notifications app.one_count app.opening app.outputs app.pack
+    app.links app.linted app.looks app.manual app.new_lab app.notifications app.one_count app.opening app.outputs app.pack
     app.page_tree app.panes app.past app.platform app.presentation app.progress_file app.run_comparison app.scrape_cost
     app.scripts app.scripts_on_paper app.sequence app.serve app.small_screen app.spread app.spread_theory
     app.state_history app.step_story_view app.time_line app.touch app.view_history app.zips convert.draw_command

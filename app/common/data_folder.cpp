@@ -44,6 +44,8 @@ std::string labsFolder() { return findDataFolder(QStringLiteral("labs")); }
 
 std::string webFolder() { return findDataFolder(QStringLiteral("web")); }
 
+std::string manualFolder() { return findDataFolder(QStringLiteral("manual")); }
+
 std::string fontsFolder() { return findDataFolder(QStringLiteral("fonts")); }
 
 namespace {

@@ -1,6 +1,6 @@
 #pragma once
 
-// Locates the installed data: labs, the web build and fonts.
+// Locates the installed data: labs, the manual, the web build and fonts.
 
 #include "base/result.h"
 
@@ -18,6 +18,9 @@ std::string labsFolder();
 /// Returns the folder of the web build, which web/build.sh creates. Searches relative to the executable, then in the
 /// system's data folders. Returns an empty string if the folder is not found.
 std::string webFolder();
+
+/// Returns the folder with README.md and docs/, which is searched like that of the labs. Empty if not found.
+std::string manualFolder();
 
 /// Returns the folder of the fonts that are bundled for systems that lack them. Looks in ../share/halab relative to the
 /// executable, then in the system's data folders. Most installations bundle no fonts, and the result is then empty.

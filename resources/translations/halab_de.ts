@@ -14998,6 +14998,33 @@ hochverfügbar</translation>
     </message>
 </context>
 <context>
+    <name>ManualWindow</name>
+    <message>
+        <source>Manual</source>
+        <translation>Handbuch</translation>
+    </message>
+    <message>
+        <source>Back</source>
+        <translation>Zurück</translation>
+    </message>
+    <message>
+        <source>Contents</source>
+        <translation>Inhalt</translation>
+    </message>
+    <message>
+        <source>Not on this page</source>
+        <translation>Nicht auf dieser Seite</translation>
+    </message>
+    <message>
+        <source>Find on this page</source>
+        <translation>Auf dieser Seite suchen</translation>
+    </message>
+    <message>
+        <source>The manual is missing from this installation. Install HA Lab again to restore it.</source>
+        <translation>Das Handbuch fehlt in dieser Installation. Installiere HA Lab neu, um es wiederherzustellen.</translation>
+    </message>
+</context>
+<context>
     <name>MessageAnimator</name>
     <message>
         <source>silence</source>
@@ -16891,6 +16918,14 @@ HA Lab hat keine Schrift, die sie drucken kann. Ein Bericht als Webseite behält
     <message>
         <source>Answer the questions, save the files, and follow the overview.</source>
         <translation>Beantworte die Fragen, speichere die Dateien und folge der Übersicht.</translation>
+    </message>
+    <message>
+        <source>About HA Lab</source>
+        <translation>Über HA Lab</translation>
+    </message>
+    <message>
+        <source>&lt;p&gt;&lt;b&gt;HA Lab %1&lt;/b&gt;&lt;/p&gt;&lt;p&gt;Learn how Prometheus and Alertmanager stay available, by stopping them.&lt;/p&gt;&lt;p&gt;The servers of a lab are HA Lab&apos;s own implementations. They use the real protocols.&lt;/p&gt;&lt;p&gt;HA Lab is free software under the GNU GPL, version 3 or later. It comes with no warranty.&lt;/p&gt;</source>
+        <translation>&lt;p&gt;&lt;b&gt;HA Lab %1&lt;/b&gt;&lt;/p&gt;&lt;p&gt;Lerne, wie Prometheus und Alertmanager verfügbar bleiben, indem du sie stoppst.&lt;/p&gt;&lt;p&gt;Die Server eines Labs sind eigene Implementierungen von HA Lab. Sie verwenden die echten Protokolle.&lt;/p&gt;&lt;p&gt;HA Lab ist freie Software unter der GNU GPL, Version 3 oder später. Es gibt keine Gewährleistung.&lt;/p&gt;</translation>
     </message>
 </context>
 <context>
@@ -20210,6 +20245,28 @@ Zieh dann vom Punkt an einem Prometheus zu einem Alertmanager.</translation>
     </message>
 </context>
 <context>
+    <name>halab::app::IncidentBoardPage</name>
+    <message>
+        <source>Next incident</source>
+        <translation>Nächster Vorfall</translation>
+    </message>
+    <message>
+        <source>Back</source>
+        <translation>Zurück</translation>
+    </message>
+    <message>
+        <source>Light or dark</source>
+        <translation>Hell oder dunkel</translation>
+    </message>
+</context>
+<context>
+    <name>halab::app::IncidentBoardView</name>
+    <message>
+        <source>An open tile shows only the complaint. To solve it, repair its cause and name it.</source>
+        <translation>Eine offene Kachel zeigt nur die Beschwerde. Um sie zu lösen, behebe ihre Ursache und benenne sie.</translation>
+    </message>
+</context>
+<context>
     <name>halab::app::IncidentControls</name>
     <message>
         <source>Another incident</source>
@@ -20250,6 +20307,76 @@ Zieh dann vom Punkt an einem Prometheus zu einem Alertmanager.</translation>
     <message>
         <source>Back to the servers</source>
         <translation>Zurück zu den Servern</translation>
+    </message>
+</context>
+<context>
+    <name>halab::app::IncidentDebriefView</name>
+    <message>
+        <source>Before</source>
+        <translation>Vorher</translation>
+    </message>
+    <message>
+        <source>After your repair</source>
+        <translation>Nach deiner Reparatur</translation>
+    </message>
+    <message>
+        <source>OUR REPAIR</source>
+        <translation>UNSERE REPARATUR</translation>
+    </message>
+    <message>
+        <source>YOUR REPAIR, WHICH IS ALSO OURS</source>
+        <translation>DEINE REPARATUR, DIE AUCH UNSERE IST</translation>
+    </message>
+    <message>
+        <source>YOUR REPAIR</source>
+        <translation>DEINE REPARATUR</translation>
+    </message>
+    <message>
+        <source>Show our repair</source>
+        <translation>Unsere Reparatur zeigen</translation>
+    </message>
+    <message>
+        <source>How to prove it</source>
+        <translation>So beweist du es</translation>
+    </message>
+    <message>
+        <source>A lab with real sockets answers this command:</source>
+        <translation>Ein Lab mit echten Sockets beantwortet diesen Befehl:</translation>
+    </message>
+    <message>
+        <source>It prints `%1` only while the cause is there.</source>
+        <translation>Der Befehl gibt `%1` nur aus, solange die Ursache besteht.</translation>
+    </message>
+    <message>
+        <source>With the cause, it prints `%1`. After our repair, it prints `%2`.</source>
+        <translation>Mit der Ursache gibt der Befehl `%1` aus, nach unserer Reparatur `%2`.</translation>
+    </message>
+</context>
+<context>
+    <name>halab::app::IncidentFooter</name>
+    <message>
+        <source>Next incident</source>
+        <translation>Nächster Vorfall</translation>
+    </message>
+    <message>
+        <source>Watch what happened</source>
+        <translation>Ablauf ansehen</translation>
+    </message>
+    <message>
+        <source>The pager during the outage</source>
+        <translation>Der Pager während des Ausfalls</translation>
+    </message>
+    <message>
+        <source>The outage is about to begin</source>
+        <translation>Der Ausfall beginnt gleich</translation>
+    </message>
+    <message>
+        <source>The pager during your try</source>
+        <translation>Der Pager während deines Versuchs</translation>
+    </message>
+    <message>
+        <source>Outage: %1 s</source>
+        <translation>Ausfall: %1 s</translation>
     </message>
 </context>
 <context>
@@ -21487,6 +21614,14 @@ Firing: Alarme, die in Prometheus gerade firing sind.</translation>
         <source>Simulate failures after each edit</source>
         <translation>Ausfälle nach jeder Änderung simulieren</translation>
     </message>
+    <message>
+        <source>&amp;Manual</source>
+        <translation>&amp;Handbuch</translation>
+    </message>
+    <message>
+        <source>&amp;About HA Lab</source>
+        <translation>Ü&amp;ber HA Lab</translation>
+    </message>
 </context>
 <context>
     <name>halab::app::MainWindow</name>
@@ -21497,6 +21632,17 @@ Firing: Alarme, die in Prometheus gerade firing sind.</translation>
     <message>
         <source>HA Lab found no exercises. Install it again.</source>
         <translation>HA Lab hat keine Übungen gefunden. Installiere es neu.</translation>
+    </message>
+</context>
+<context>
+    <name>halab::app::ManualView</name>
+    <message>
+        <source>Manual</source>
+        <translation>Handbuch</translation>
+    </message>
+    <message>
+        <source>The manual&apos;s page %1 cannot be read. Install HA Lab again to restore it.</source>
+        <translation>Die Seite %1 des Handbuchs kann nicht gelesen werden. Installiere HA Lab neu, um sie wiederherzustellen.</translation>
     </message>
 </context>
 <context>
@@ -22240,6 +22386,13 @@ Firing: Alarme, die in Prometheus gerade firing sind.</translation>
     <message>
         <source>Remove lab</source>
         <translation>Lab entfernen</translation>
+    </message>
+</context>
+<context>
+    <name>halab::app::PagerCard</name>
+    <message>
+        <source>Pager</source>
+        <translation>Pager</translation>
     </message>
 </context>
 <context>
@@ -25287,105 +25440,6 @@ Klicke, um die Verbindung zu trennen, wiederherzustellen oder zu verlangsamen</t
     <message>
         <source>The cluster starts again. You lose the changes that you have not saved.</source>
         <translation>Der Cluster startet neu. Deine ungespeicherten Änderungen gehen verloren.</translation>
-    </message>
-</context>
-<context>
-    <name>halab::app::IncidentBoardPage</name>
-    <message>
-        <source>Next incident</source>
-        <translation>Nächster Vorfall</translation>
-    </message>
-    <message>
-        <source>Back</source>
-        <translation>Zurück</translation>
-    </message>
-    <message>
-        <source>Light or dark</source>
-        <translation>Hell oder dunkel</translation>
-    </message>
-</context>
-<context>
-    <name>halab::app::IncidentBoardView</name>
-    <message>
-        <source>An open tile shows only the complaint. To solve it, repair its cause and name it.</source>
-        <translation>Eine offene Kachel zeigt nur die Beschwerde. Um sie zu lösen, behebe ihre Ursache und benenne sie.</translation>
-    </message>
-</context>
-<context>
-    <name>halab::app::IncidentDebriefView</name>
-    <message>
-        <source>Before</source>
-        <translation>Vorher</translation>
-    </message>
-    <message>
-        <source>After your repair</source>
-        <translation>Nach deiner Reparatur</translation>
-    </message>
-    <message>
-        <source>OUR REPAIR</source>
-        <translation>UNSERE REPARATUR</translation>
-    </message>
-    <message>
-        <source>YOUR REPAIR, WHICH IS ALSO OURS</source>
-        <translation>DEINE REPARATUR, DIE AUCH UNSERE IST</translation>
-    </message>
-    <message>
-        <source>YOUR REPAIR</source>
-        <translation>DEINE REPARATUR</translation>
-    </message>
-    <message>
-        <source>Show our repair</source>
-        <translation>Unsere Reparatur zeigen</translation>
-    </message>
-    <message>
-        <source>How to prove it</source>
-        <translation>So beweist du es</translation>
-    </message>
-    <message>
-        <source>A lab with real sockets answers this command:</source>
-        <translation>Ein Lab mit echten Sockets beantwortet diesen Befehl:</translation>
-    </message>
-    <message>
-        <source>It prints `%1` only while the cause is there.</source>
-        <translation>Der Befehl gibt `%1` nur aus, solange die Ursache besteht.</translation>
-    </message>
-    <message>
-        <source>With the cause, it prints `%1`. After our repair, it prints `%2`.</source>
-        <translation>Mit der Ursache gibt der Befehl `%1` aus, nach unserer Reparatur `%2`.</translation>
-    </message>
-</context>
-<context>
-    <name>halab::app::IncidentFooter</name>
-    <message>
-        <source>Next incident</source>
-        <translation>Nächster Vorfall</translation>
-    </message>
-    <message>
-        <source>Watch what happened</source>
-        <translation>Ablauf ansehen</translation>
-    </message>
-    <message>
-        <source>The pager during the outage</source>
-        <translation>Der Pager während des Ausfalls</translation>
-    </message>
-    <message>
-        <source>The outage is about to begin</source>
-        <translation>Der Ausfall beginnt gleich</translation>
-    </message>
-    <message>
-        <source>The pager during your try</source>
-        <translation>Der Pager während deines Versuchs</translation>
-    </message>
-    <message>
-        <source>Outage: %1 s</source>
-        <translation>Ausfall: %1 s</translation>
-    </message>
-</context>
-<context>
-    <name>halab::app::PagerCard</name>
-    <message>
-        <source>Pager</source>
-        <translation>Pager</translation>
     </message>
 </context>
 </TS>

@@ -14998,6 +14998,33 @@ en haute disponibilité</translation>
     </message>
 </context>
 <context>
+    <name>ManualWindow</name>
+    <message>
+        <source>Manual</source>
+        <translation>Manuel</translation>
+    </message>
+    <message>
+        <source>Back</source>
+        <translation>Retour</translation>
+    </message>
+    <message>
+        <source>Contents</source>
+        <translation>Sommaire</translation>
+    </message>
+    <message>
+        <source>Not on this page</source>
+        <translation>Introuvable sur cette page</translation>
+    </message>
+    <message>
+        <source>Find on this page</source>
+        <translation>Rechercher sur cette page</translation>
+    </message>
+    <message>
+        <source>The manual is missing from this installation. Install HA Lab again to restore it.</source>
+        <translation>Le manuel manque dans cette installation. Réinstallez HA Lab pour le restaurer.</translation>
+    </message>
+</context>
+<context>
     <name>MessageAnimator</name>
     <message>
         <source>silence</source>
@@ -16891,6 +16918,14 @@ HA Lab n&apos;a pas de police capable de les imprimer. Un rapport sous forme de 
     <message>
         <source>Answer the questions, save the files, and follow the overview.</source>
         <translation>Répondez aux questions, enregistrez les fichiers et suivez l&apos;aperçu.</translation>
+    </message>
+    <message>
+        <source>About HA Lab</source>
+        <translation>À propos de HA Lab</translation>
+    </message>
+    <message>
+        <source>&lt;p&gt;&lt;b&gt;HA Lab %1&lt;/b&gt;&lt;/p&gt;&lt;p&gt;Learn how Prometheus and Alertmanager stay available, by stopping them.&lt;/p&gt;&lt;p&gt;The servers of a lab are HA Lab&apos;s own implementations. They use the real protocols.&lt;/p&gt;&lt;p&gt;HA Lab is free software under the GNU GPL, version 3 or later. It comes with no warranty.&lt;/p&gt;</source>
+        <translation>&lt;p&gt;&lt;b&gt;HA Lab %1&lt;/b&gt;&lt;/p&gt;&lt;p&gt;Apprenez comment Prometheus et Alertmanager restent disponibles, en les arrêtant.&lt;/p&gt;&lt;p&gt;Les serveurs d&apos;un lab sont les propres implémentations de HA Lab. Ils utilisent les vrais protocoles.&lt;/p&gt;&lt;p&gt;HA Lab est un logiciel libre sous GNU GPL, version 3 ou ultérieure. Il est fourni sans garantie.&lt;/p&gt;</translation>
     </message>
 </context>
 <context>
@@ -20210,6 +20245,28 @@ Tirez ensuite du point d’un Prometheus vers un Alertmanager.</translation>
     </message>
 </context>
 <context>
+    <name>halab::app::IncidentBoardPage</name>
+    <message>
+        <source>Next incident</source>
+        <translation>Incident suivant</translation>
+    </message>
+    <message>
+        <source>Back</source>
+        <translation>Retour</translation>
+    </message>
+    <message>
+        <source>Light or dark</source>
+        <translation>Clair ou sombre</translation>
+    </message>
+</context>
+<context>
+    <name>halab::app::IncidentBoardView</name>
+    <message>
+        <source>An open tile shows only the complaint. To solve it, repair its cause and name it.</source>
+        <translation>Une case non résolue ne montre que la plainte. Pour la résoudre, réparez sa cause et nommez-la.</translation>
+    </message>
+</context>
+<context>
     <name>halab::app::IncidentControls</name>
     <message>
         <source>Another incident</source>
@@ -20250,6 +20307,76 @@ Tirez ensuite du point d’un Prometheus vers un Alertmanager.</translation>
     <message>
         <source>Back to the servers</source>
         <translation>Retour aux serveurs</translation>
+    </message>
+</context>
+<context>
+    <name>halab::app::IncidentDebriefView</name>
+    <message>
+        <source>Before</source>
+        <translation>Avant</translation>
+    </message>
+    <message>
+        <source>After your repair</source>
+        <translation>Après réparation</translation>
+    </message>
+    <message>
+        <source>OUR REPAIR</source>
+        <translation>NOTRE RÉPARATION</translation>
+    </message>
+    <message>
+        <source>YOUR REPAIR, WHICH IS ALSO OURS</source>
+        <translation>VOTRE RÉPARATION, QUI EST AUSSI LA NÔTRE</translation>
+    </message>
+    <message>
+        <source>YOUR REPAIR</source>
+        <translation>VOTRE RÉPARATION</translation>
+    </message>
+    <message>
+        <source>Show our repair</source>
+        <translation>Voir notre réparation</translation>
+    </message>
+    <message>
+        <source>How to prove it</source>
+        <translation>Comment le prouver</translation>
+    </message>
+    <message>
+        <source>A lab with real sockets answers this command:</source>
+        <translation>Un lab avec de vrais sockets répond à cette commande :</translation>
+    </message>
+    <message>
+        <source>It prints `%1` only while the cause is there.</source>
+        <translation>La commande n’affiche `%1` que tant que la cause est là.</translation>
+    </message>
+    <message>
+        <source>With the cause, it prints `%1`. After our repair, it prints `%2`.</source>
+        <translation>Avec la cause, la commande affiche `%1`. Après notre réparation, elle affiche `%2`.</translation>
+    </message>
+</context>
+<context>
+    <name>halab::app::IncidentFooter</name>
+    <message>
+        <source>Next incident</source>
+        <translation>Incident suivant</translation>
+    </message>
+    <message>
+        <source>Watch what happened</source>
+        <translation>Revoir l’incident</translation>
+    </message>
+    <message>
+        <source>The pager during the outage</source>
+        <translation>Le pager pendant la panne</translation>
+    </message>
+    <message>
+        <source>The outage is about to begin</source>
+        <translation>La panne va commencer</translation>
+    </message>
+    <message>
+        <source>The pager during your try</source>
+        <translation>Le pager pendant votre essai</translation>
+    </message>
+    <message>
+        <source>Outage: %1 s</source>
+        <translation>Panne : %1 s</translation>
     </message>
 </context>
 <context>
@@ -21487,6 +21614,14 @@ Firing : alertes actuellement firing dans Prometheus.</translation>
         <source>Simulate failures after each edit</source>
         <translation>Simuler les pannes après chaque modification</translation>
     </message>
+    <message>
+        <source>&amp;Manual</source>
+        <translation>&amp;Manuel</translation>
+    </message>
+    <message>
+        <source>&amp;About HA Lab</source>
+        <translation>À &amp;propos de HA Lab</translation>
+    </message>
 </context>
 <context>
     <name>halab::app::MainWindow</name>
@@ -21497,6 +21632,17 @@ Firing : alertes actuellement firing dans Prometheus.</translation>
     <message>
         <source>HA Lab found no exercises. Install it again.</source>
         <translation>HA Lab n&apos;a trouvé aucun exercice. Réinstallez-le.</translation>
+    </message>
+</context>
+<context>
+    <name>halab::app::ManualView</name>
+    <message>
+        <source>Manual</source>
+        <translation>Manuel</translation>
+    </message>
+    <message>
+        <source>The manual&apos;s page %1 cannot be read. Install HA Lab again to restore it.</source>
+        <translation>La page %1 du manuel est illisible. Réinstallez HA Lab pour la restaurer.</translation>
     </message>
 </context>
 <context>
@@ -22240,6 +22386,13 @@ Firing : alertes actuellement firing dans Prometheus.</translation>
     <message>
         <source>Remove lab</source>
         <translation>Retirer le lab</translation>
+    </message>
+</context>
+<context>
+    <name>halab::app::PagerCard</name>
+    <message>
+        <source>Pager</source>
+        <translation>Pager</translation>
     </message>
 </context>
 <context>
@@ -25287,105 +25440,6 @@ Cliquez pour couper, rétablir ou ralentir le lien</translation>
     <message>
         <source>The cluster starts again. You lose the changes that you have not saved.</source>
         <translation>Le cluster redémarre. Vous perdez les modifications non enregistrées.</translation>
-    </message>
-</context>
-<context>
-    <name>halab::app::IncidentBoardPage</name>
-    <message>
-        <source>Next incident</source>
-        <translation>Incident suivant</translation>
-    </message>
-    <message>
-        <source>Back</source>
-        <translation>Retour</translation>
-    </message>
-    <message>
-        <source>Light or dark</source>
-        <translation>Clair ou sombre</translation>
-    </message>
-</context>
-<context>
-    <name>halab::app::IncidentBoardView</name>
-    <message>
-        <source>An open tile shows only the complaint. To solve it, repair its cause and name it.</source>
-        <translation>Une case non résolue ne montre que la plainte. Pour la résoudre, réparez sa cause et nommez-la.</translation>
-    </message>
-</context>
-<context>
-    <name>halab::app::IncidentDebriefView</name>
-    <message>
-        <source>Before</source>
-        <translation>Avant</translation>
-    </message>
-    <message>
-        <source>After your repair</source>
-        <translation>Après réparation</translation>
-    </message>
-    <message>
-        <source>OUR REPAIR</source>
-        <translation>NOTRE RÉPARATION</translation>
-    </message>
-    <message>
-        <source>YOUR REPAIR, WHICH IS ALSO OURS</source>
-        <translation>VOTRE RÉPARATION, QUI EST AUSSI LA NÔTRE</translation>
-    </message>
-    <message>
-        <source>YOUR REPAIR</source>
-        <translation>VOTRE RÉPARATION</translation>
-    </message>
-    <message>
-        <source>Show our repair</source>
-        <translation>Voir notre réparation</translation>
-    </message>
-    <message>
-        <source>How to prove it</source>
-        <translation>Comment le prouver</translation>
-    </message>
-    <message>
-        <source>A lab with real sockets answers this command:</source>
-        <translation>Un lab avec de vrais sockets répond à cette commande :</translation>
-    </message>
-    <message>
-        <source>It prints `%1` only while the cause is there.</source>
-        <translation>La commande n’affiche `%1` que tant que la cause est là.</translation>
-    </message>
-    <message>
-        <source>With the cause, it prints `%1`. After our repair, it prints `%2`.</source>
-        <translation>Avec la cause, la commande affiche `%1`. Après notre réparation, elle affiche `%2`.</translation>
-    </message>
-</context>
-<context>
-    <name>halab::app::IncidentFooter</name>
-    <message>
-        <source>Next incident</source>
-        <translation>Incident suivant</translation>
-    </message>
-    <message>
-        <source>Watch what happened</source>
-        <translation>Revoir l’incident</translation>
-    </message>
-    <message>
-        <source>The pager during the outage</source>
-        <translation>Le pager pendant la panne</translation>
-    </message>
-    <message>
-        <source>The outage is about to begin</source>
-        <translation>La panne va commencer</translation>
-    </message>
-    <message>
-        <source>The pager during your try</source>
-        <translation>Le pager pendant votre essai</translation>
-    </message>
-    <message>
-        <source>Outage: %1 s</source>
-        <translation>Panne : %1 s</translation>
-    </message>
-</context>
-<context>
-    <name>halab::app::PagerCard</name>
-    <message>
-        <source>Pager</source>
-        <translation>Pager</translation>
     </message>
 </context>
 </TS>

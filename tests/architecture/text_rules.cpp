@@ -33,7 +33,9 @@ const std::vector<RestrictedApi>& restrictedApis()
         {"app/",
             {"RichText", "AutoText", "MarkdownText", "setHtml", "setMarkdown", "insertHtml", "appendHtml", "toHtml",
                 "mightBeRichText", "QTextBrowser", "QGraphicsTextItem", "aboutQt"},
-            {"app/gui/kit/widgets/text/markup.cpp", "app/gui/kit/widgets/text/display_text.cpp"}, "markup.h"},
+            {"app/gui/kit/widgets/text/markup.cpp", "app/gui/kit/widgets/text/display_text.cpp",
+                "app/gui/views/manual/manual_view."}, // shows only the installed manual
+            "markup.h"},
         // It reads markup unless it is told otherwise.
         {"app/", {"QStaticText"}, {"app/gui/kit/theme/text_width.cpp"}, "drawCachedText()"},
     };

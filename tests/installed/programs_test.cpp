@@ -46,7 +46,8 @@ private Q_SLOTS:
                 "share/icons/hicolor/scalable/apps/io.github.halab.HALab.svg",
                 "share/icons/hicolor/16x16/apps/io.github.halab.HALab.png", "share/man/man1/halab.1.gz",
                 "share/bash-completion/completions/halab", "share/zsh/site-functions/_halab",
-                "share/fish/vendor_completions.d/halab.fish", "share/doc/halab/README.md", "share/doc/halab/LICENSE"})
+                "share/fish/vendor_completions.d/halab.fish", "share/doc/halab/README.md", "share/doc/halab/LICENSE",
+                "share/halab/manual/README.md", "share/halab/manual/docs/images/window.png"})
             QTest::newRow(path) << path;
     }
     void installsWorldReadableFiles()

@@ -130,6 +130,17 @@ void showKeyboardShortcuts(QWidget* window)
     showTrustedHtmlDialog(window, WindowHelp::tr("Keyboard shortcuts"), platformKeys(keys));
 }
 
+void showAbout(QWidget* window)
+{
+    showTrustedHtmlDialog(window, WindowHelp::tr("About HA Lab"),
+        WindowHelp::tr("<p><b>HA Lab %1</b></p>"
+                       "<p>Learn how Prometheus and Alertmanager stay available, by stopping them.</p>"
+                       "<p>The servers of a lab are HA Lab's own implementations. They use the real protocols.</p>"
+                       "<p>HA Lab is free software under the GNU GPL, version 3 or later. It comes with no "
+                       "warranty.</p>")
+            .arg(QStringLiteral(HALAB_VERSION)));
+}
+
 void showAboutQt(QWidget* window)
 {
     showTrustedHtmlDialog(window, WindowHelp::tr("About Qt"),

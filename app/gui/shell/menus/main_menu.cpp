@@ -38,6 +38,7 @@
 #include "gui/views/accessibility/accessibility_menu.h"
 #include "gui/views/accessibility/glossary_view.h"
 #include "gui/views/events/events_panel.h"
+#include "gui/views/manual/manual_window.h"
 #include "gui/views/topology/topology_export.h"
 #include "gui/views/topology/topology_view.h"
 #include "gui/workspace/panes/lab_panes.h"
@@ -233,9 +234,13 @@ void MainMenu::fillHelpMenu(QMenu& menu)
 {
     menu.addAction(tr("&Where am I?"), platformKeys(QKeySequence::HelpContents), this,
         [this] { showHelpForCurrentPage(m_pages, m_window.labOpener()); });
+    menu.addAction(tr("&Manual"), this, [this] { showManual(&m_window); })
+        ->setVisible(hasCapability(Capability::Folders));
     menu.addAction(tr("&Glossary"), this, [this] { showGlossary(&m_window); });
     menu.addAction(tr("&Keyboard shortcuts"), platformKeys(Qt::SHIFT | Qt::Key_F1), this,
         [this] { showKeyboardShortcuts(&m_window); });
+    menu.addSeparator();
+    menu.addAction(tr("&About HA Lab"), this, [this] { showAbout(&m_window); });
     menu.addAction(tr("About &Qt"), this, [this] { showAboutQt(&m_window); });
 }
 

@@ -1,0 +1,155 @@
+// Tests the manual and the About dialog of the Help menu.
+
+#include "app/lab_window.h"
+#include "app/screenshots.h"
+#include "common/data_folder.h"
+#include "gui/kit/theme/theme.h"
+#include "gui/views/manual/manual_view.h"
+#include "support/registry.h"
+
+#include <QAbstractTextDocumentLayout>
+#include <QDialog>
+#include <QLabel>
+#include <QLineEdit>
+#include <QMenuBar>
+#include <QPushButton>
+#include <QScrollBar>
+#include <QTemporaryDir>
+#include <QTextBlock>
+
+using namespace halab;
+using namespace halab::app;
+using test::LabWindow;
+
+class ManualTest : public QObject {
+    Q_OBJECT
+
+    static void chooseFromMenu(QWidget& window, const QString& text)
+    {
+        const auto actions = window.findChildren<QAction*>();
+        const auto action =
+            std::ranges::find_if(actions, [&](const QAction* each) { return each->text().remove(u'&') == text; });
+        QVERIFY2(action != actions.end() && (*action)->isVisible(), qPrintable(text));
+        (*action)->trigger();
+    }
+
+    static QList<QTextCharFormat> formatsOf(const ManualView& view)
+    {
+        QList<QTextCharFormat> formats;
+        for (auto block = view.document()->begin(); block.isValid(); block = block.next())
+            for (auto it = block.begin(); !it.atEnd(); ++it)
+                formats << it.fragment().charFormat();
+        return formats;
+    }
+
+    static void openPage(ManualView& view, const QString& page)
+    {
+        view.followLink(QUrl(QString("../").repeated(view.page().count(u'/')) + page));
+    }
+
+    static bool hasAnchor(const ManualView& view, const QString& name)
+    {
+        return std::ranges::any_of(
+            formatsOf(view), [&](const auto& format) { return format.anchorNames().contains(name); });
+    }
+
+private Q_SLOTS:
+    void initTestCase() { LabWindow::useOwnSettings(); }
+
+    void helpMenuOpensManual()
+    {
+        LabWindow lab;
+        chooseFromMenu(lab.window(), "Manual");
+        chooseFromMenu(lab.window(), "Manual");
+        QCOMPARE(lab.window().findChildren<ManualView*>().size(), 1);
+        auto* view = lab.window().findChild<ManualView*>();
+        auto* dialog = view->window();
+        auto* back = dialog->findChild<QPushButton*>("manualBack");
+        QVERIFY(view->toPlainText().startsWith("HA Lab\n"));
+        QVERIFY(!back->isEnabled());
+        test::saveScreenshot(*dialog, "manual-light");
+
+        view->followLink(QUrl("docs/high-availability.md#alertmanagers-take-turns"));
+        QCOMPARE(view->page(), "docs/high-availability.md");
+        QCOMPARE(view->cursorForPosition({40, 12}).block().text(), "Alertmanagers take turns");
+        Theme::instance().apply(Theme::Mode::Dark);
+        test::saveScreenshot(*dialog, "manual-dark");
+        Theme::instance().apply(Theme::Mode::Light);
+
+        auto* search = dialog->findChild<QLineEdit*>("manualSearch");
+        auto* notFound = dialog->findChild<QLabel*>("manualNotFound");
+        QTest::keyClicks(search, "GOSSIP\r");
+        QCOMPARE(view->textCursor().selectedText(), "gossip");
+        QVERIFY(!notFound->isVisible());
+        QTest::keyClicks(search, "xyz\r");
+        QVERIFY(notFound->isVisible());
+
+        back->click();
+        QCOMPARE(view->page(), "README.md");
+        QVERIFY(!back->isEnabled());
+        dialog->findChild<QPushButton*>("manualContents")->click();
+        QVERIFY(hasAnchor(*view, "manual") && view->verticalScrollBar()->value() > 0);
+        test::saveScreenshot(*dialog, "manual-contents");
+    }
+
+    void everyPageShowsItsImagesAndHasTheLinkedHeadings()
+    {
+        const auto folder = QString::fromStdString(manualFolder());
+        ManualView view(folder);
+        view.resize(600, 400);
+        view.show();
+        QStringList pages{"README.md"};
+        for (const auto& name : QDir(folder + "/docs").entryList({"*.md"}))
+            pages << "docs/" + name;
+        QMap<QString, QSet<QString>> linkedHeadings;
+        int images = 0;
+        for (const auto& page : pages) {
+            openPage(view, page);
+            QCOMPARE(view.page(), page);
+            for (const auto& format : formatsOf(view)) {
+                const QUrl link = QUrl(page).resolved(QUrl(format.anchorHref()));
+                if (link.isRelative() && link.hasFragment())
+                    linkedHeadings[link.path()] << link.fragment();
+                if (const auto image = format.toImageFormat(); image.isValid()) {
+                    QVERIFY2(image.width() > 0 && image.width() < view.viewport()->width(), qPrintable(image.name()));
+                    ++images;
+                }
+            }
+        }
+        QVERIFY(images > 10 && linkedHeadings.size() > 10);
+        for (const auto& [page, headings] : linkedHeadings.asKeyValueRange()) {
+            openPage(view, page);
+            for (const auto& heading : headings)
+                QVERIFY2(hasAnchor(view, heading), qPrintable(page + "#" + heading));
+        }
+    }
+
+    void readsNothingOutsideItsFolder()
+    {
+        const QTemporaryDir root;
+        QVERIFY(QDir(root.path()).mkdir("manual"));
+        QFile outside(root.filePath("outside.md"));
+        QVERIFY(outside.open(QIODevice::WriteOnly) && outside.write("private") > 0 && outside.flush());
+        ManualView view(root.filePath("manual"));
+        QVERIFY2(view.toPlainText().contains("README.md cannot be read"), qPrintable(view.toPlainText()));
+        for (const QUrl& link : {QUrl("../outside.md"), QUrl("docs/../../outside.md"), QUrl(outside.fileName()),
+                 QUrl::fromLocalFile(outside.fileName())}) {
+            view.followLink(link);
+            QCOMPARE(view.page(), "README.md");
+        }
+    }
+
+    void aboutNamesVersionAndLicence()
+    {
+        LabWindow lab;
+        chooseFromMenu(lab.window(), "About HA Lab");
+        auto* dialog = QApplication::activeModalWidget();
+        QVERIFY(dialog);
+        const auto text = dialog->findChild<QLabel*>()->text();
+        QVERIFY2(text.contains("HA Lab " HALAB_VERSION) && text.contains("GPL"), qPrintable(text));
+        test::saveScreenshot(*dialog, "about");
+    }
+};
+
+HALAB_TEST(ManualTest, "manual")
+#include "manual_test.moc"
