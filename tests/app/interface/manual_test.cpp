@@ -7,15 +7,14 @@
 #include "gui/views/manual/manual_view.h"
 #include "support/registry.h"
 
-#include <QAbstractTextDocumentLayout>
-#include <QDialog>
+#include <QAction>
 #include <QLabel>
 #include <QLineEdit>
-#include <QMenuBar>
 #include <QPushButton>
 #include <QScrollBar>
 #include <QTemporaryDir>
 #include <QTextBlock>
+#include <QTextTable>
 
 using namespace halab;
 using namespace halab::app;
@@ -89,6 +88,8 @@ private Q_SLOTS:
         QVERIFY(!back->isEnabled());
         dialog->findChild<QPushButton*>("manualContents")->click();
         QVERIFY(hasAnchor(*view, "manual") && view->verticalScrollBar()->value() > 0);
+        const auto* table = qobject_cast<QTextTable*>(view->document()->rootFrame()->childFrames().constLast());
+        QVERIFY(table && table->format().cellPadding() > 0);
         test::saveScreenshot(*dialog, "manual-contents");
     }
 

@@ -98,6 +98,8 @@ void styleManualTables(QTextDocument& document)
             format.setBorder(1);
             format.setBorderStyle(QTextFrameFormat::BorderStyle_Solid);
             format.setBorderBrush(Theme::instance().colors().hairline);
+            format.setTopMargin(Theme::letter() * 0.5);
+            format.setBottomMargin(Theme::letter() * 0.5);
             format.setCellSpacing(0);
             format.setCellPadding(Theme::letter() * 0.4);
             table->setFormat(format);
@@ -207,9 +209,9 @@ void ManualView::loadPage(const QString& page)
     text.setDocumentMargin(Theme::letter() * 1.5);
     styleManualText(text);
     styleManualBlocks(text);
-    styleManualTables(text);
     fitImages();
     edit.endEditBlock();
+    styleManualTables(text); // Qt lists the tables only after the edit has ended
     moveCursor(QTextCursor::Start);
 }
 
