@@ -80,12 +80,12 @@ run_test recordings finishCardOffersReportAndRecording opensRecordingWithAllView
 save_image recording recording-light
 run_test present stepsThroughLessonByKeyboard
 save_image projector present-takeaway
-save_image ha-replicas present-light 1440x710+0+0
+save_image ha-replicas present-light 1440x680+0+0
 run_test vote_page phoneVotesReloadsAndSeesNextQuestion
 convert vote-spread.png -resize x600 \( vote-phone.png -resize x600 \) -bordercolor gray70 -border 1 +append vote.png
 save_image vote vote
 run_test class displaysAndExportsSampleClass
-save_image class class-light 1090x580+0+275
+save_image class class-light 1090x566+0+289
 run_test course trackPrefillsDayPlan
 save_image plan course-plan-from-a-way
 run_test sharing momentLinkRestoresRunAndResumes
