@@ -4,6 +4,7 @@
 #include "cli/lab_play.h"
 #include "cli/operate/drill_json.h"
 #include "cli/operate/drill_text.h"
+#include "drill/cluster_verdict.h"
 #include "lint/formats.h"
 #include "lint/rule_table.h"
 
