@@ -8,6 +8,8 @@
 #include "benchmarks/usage.h"
 #include "gui/kit/theme/theme.h"
 #include "gui/session/lab_controller.h"
+#include "gui/shell/clusters/lab_drill.h"
+#include "gui/shell/clusters/live_verdict.h"
 #include "gui/shell/lab_page.h"
 #include "gui/shell/main_window.h"
 #include "gui/shell/opening/lab_opener.h"
@@ -96,6 +98,18 @@ void measureCpuLoad(const char* label, int milliseconds)
         100 * (processAfter.cpu - process.cpu) / wall, 100 * (windowAfter.cpu - window.cpu) / wall);
 }
 
+/// Prints how long the verdict takes. It uses all cores, so it is switched off if it has not ended after five minutes.
+void measureVerdict(app::LiveVerdict& verdict)
+{
+    constexpr double secondsMax = 300;
+    const double start = benchmark::usageNow().wall;
+    const auto elapsed = [start] { return benchmark::usageNow().wall - start; };
+    while (!verdict.isFinished() && elapsed() < secondsMax)
+        runEventLoopFor(100);
+    std::printf("the verdict is %s after %.0f s\n", verdict.isFinished() ? "complete" : "incomplete", elapsed());
+    verdict.setAutomatic(false);
+}
+
 /// Prints the median and maximum CPU time of a full repaint. Every change of the selection causes such a repaint.
 void measurePainting(const char* label, app::TopologyView& topology)
 {
@@ -130,6 +144,7 @@ int main(int argc, char** argv)
     window.resize(1920, 1080);
     window.show();
     window.openLab(QStringLiteral("largest"), {});
+    measureVerdict(window.drill().liveVerdict());
     constexpr int scrapeIntervalMs = 15'000;
     runEventLoopFor(3 * scrapeIntervalMs); // until the startup events have scrolled out of the sequence diagram
     if (const auto snapshot = window.controller().snapshot(); !snapshot || !snapshot->guide.ready) {
