@@ -5,7 +5,8 @@ set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/../.."
 source cmake/setup.sh
 
-build_preset install halab benchmark_{alertmanager,prometheus,scrape,waits,past,running,editor,largest,drill,teams}
+build_preset install halab benchmark_{alertmanager,prometheus,scrape,waits,past,running,editor,export_page,routing} \
+    benchmark_{largest,drill,teams,votes}
 export QT_QPA_PLATFORM=offscreen HALAB_ORIGINALS=${HALAB_ORIGINALS:-${XDG_CACHE_HOME:-$HOME/.cache}/halab/originals} HALAB_SOURCE_DIR=$PWD
 
 measure() {
@@ -23,7 +24,13 @@ measure waits
 measure past
 measure running
 measure editor
+measure export_page
+measure routing
 measure largest
 measure drill run small large
 measure teams
+for _ in 1 2 3; do
+    measure votes 60
+    measure votes 600
+done
 tests/benchmarks/pair.py build/install/bin/halab
