@@ -1,10 +1,11 @@
-cmake_minimum_required(VERSION 3.25)
+cmake_minimum_required(VERSION 4.4)
 project(halab VERSION 1.6.0 LANGUAGES CXX
     DESCRIPTION "Learn how Prometheus and Alertmanager stay available")
 
-set(CMAKE_CXX_STANDARD 20)
+set(CMAKE_CXX_STANDARD 23)
 set(CMAKE_CXX_STANDARD_REQUIRED ON)
 set(CMAKE_CXX_EXTENSIONS OFF)
+set(CMAKE_CXX_SCAN_FOR_MODULES OFF) # we have none, and a scanned source leaves the unity build
 set(CMAKE_EXPORT_COMPILE_COMMANDS ON)
 set(CMAKE_RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/bin)
 if(IS_SYMLINK ${CMAKE_RUNTIME_OUTPUT_DIRECTORY}) # to the programs of the quick build: cmake/setup.sh
@@ -39,6 +40,11 @@ set(halab_install_rpath "${CMAKE_INSTALL_RPATH}") # without the paths that Qt ad
 qt_standard_project_setup()
 set(CMAKE_AUTOMOC OFF) # see HalabMoc.cmake
 set(CMAKE_AUTOUIC OFF)
+
+# The engine as the tests that load labs link it.
+add_library(test_engine OBJECT EXCLUDE_FROM_ALL tests/support/lab_linter.cpp)
+target_link_libraries(test_engine PUBLIC halab::engine)
+target_sources(test_engine INTERFACE $<TARGET_OBJECTS:test_engine>)
 
 if(HALAB_FUZZ) # of the engine only what the targets need
     add_subdirectory(engine EXCLUDE_FROM_ALL)

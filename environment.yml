@@ -5,8 +5,9 @@ channels:
   - conda-forge
   - nodefaults
 dependencies:
-  - clangxx
-  - cmake >=3.25
+  - clangxx >=22
+  - gxx >=16 # for its C++ library
+  - cmake >=4.4
   - ninja
   - ccache
   - mold
@@ -23,7 +24,6 @@ dependencies:
   - libprotobuf
   - xxhash
   - snappy
-  - cpp-expected
   - libxcrypt
   - readline
   - tzdata

@@ -5,7 +5,7 @@
 #
 #   halab_VERSION_ARCH.deb             the package for Debian 12 and later
 #   halab-VERSION-linux-ARCH.tar.gz    a relocatable archive with bundled Qt, libraries and fonts
-#   halab-VERSION-web.tar.gz           the web build, which the two above also contain
+#   halab-VERSION-web.zip              the web build, which the two above also contain
 #   halab-VERSION.tar.gz               the sources
 #   SHA256SUMS
 #
@@ -38,7 +38,7 @@ pack() {
         gzip -9n >"$stage/files/$1.tar.gz"
 }
 
-install_packages "${build_packages[@]}" "${bundle_packages[@]}" dpkg-dev file
+install_packages "${build_packages[@]}" "${bundle_packages[@]}" dpkg-dev file zip
 web/build.sh
 configure_preset release # first, because it may discard the cached options
 cmake --preset release -D HALAB_PORTABLE=ON -D HALAB_PAGE="$PWD/build/web/page" \
@@ -59,7 +59,8 @@ bundle "$stage/$linux"
 pack "$linux"
 
 cp -r build/web/page "$stage/halab-$version-web"
-pack "halab-$version-web"
+find "$stage/halab-$version-web" -exec touch -d "@$(git log -1 --format=%ct)" {} +
+(cd "$stage" && find "halab-$version-web" -type f | LC_ALL=C sort | TZ=UTC zip -qX9 -@ "files/halab-$version-web.zip")
 
 git archive --prefix="halab-$version/" -o "$stage/files/halab-$version.tar.gz" HEAD
 

@@ -14,10 +14,12 @@ from collections.abc import Iterator
 from pathlib import Path
 
 FIRST_RELEASE = "351ba91"
+LAST_FLAT_RELEASE = "7a72ff17"  # the last one before the modules moved into the parts
 ROOT = Path(__file__).resolve().parent.parent
-INCLUDE_DIRS = ("engine", "app", "tests")
+PARTS = ("core", "servers", "labs", "deployments")
+INCLUDE_DIRS = ("app", "tests", *(f"{top}/{part}" for top in ("engine", "tests") for part in PARTS))
 # A change to one of these can cause a finding in any file.
-CONFIGURATION = {".clang-format", ".clang-tidy", "tests/.clang-tidy", ".ci/own_code.cpp"}
+CONFIGURATION = {".clang-format", ".clang-tidy", "tests/.clang-tidy"}
 
 
 def git(*arguments: str) -> list[str]:
@@ -29,16 +31,29 @@ def untracked_files() -> list[str]:
     return git("ls-files", "--others", "--exclude-standard")
 
 
+def first_release_files() -> set[str]:
+    """Returns the current paths of the first release's files. A moved file counts, even if much of it has changed."""
+    added = git("diff", "--name-only", "--diff-filter=A", "-M25%", "-l0", FIRST_RELEASE, LAST_FLAT_RELEASE, "--")
+    names = set(git("ls-tree", "-r", "--name-only", LAST_FLAT_RELEASE)) - set(added)
+    # Later moves are followed commit by commit, because a file may have changed completely before or after its move.
+    renames = ("--name-status", "--diff-filter=R", "-M", "-l0")
+    for line in git("log", "--reverse", "--format=", *renames, f"{LAST_FLAT_RELEASE}..") + git("diff", *renames, "HEAD"):
+        _, source, target = line.split("\t")
+        if source in names:
+            names.add(target)
+    return names
+
+
 def new_files() -> list[str]:
-    """Returns the files added since the first release. A moved file counts as old, even if much of it changed."""
-    added = git("diff", "--name-only", "--diff-filter=A", "-M25%", "-l0", FIRST_RELEASE, "--")
-    return [name for name in added + untracked_files() if (ROOT / name).is_file()]
+    """Returns the files added since the first release."""
+    old = first_release_files()
+    return [name for name in git("ls-files") + untracked_files() if name not in old and (ROOT / name).is_file()]
 
 
 def changed_files(commit: str | None) -> set[str]:
-    """Returns the files that differ from `commit`, by default from the one in .ci/last_full_lint."""
+    """Returns the files that differ from `commit`, by default the one in .ci/last_full_lint. A move is no change."""
     commit = commit or (ROOT / ".ci/last_full_lint").read_text().strip()
-    return set(git("diff", "--name-only", "--no-renames", commit, "--") + untracked_files())
+    return set(git("diff", "--name-only", "-M100%", "-l0", "--diff-filter=r", commit, "--") + untracked_files())
 
 
 def include_edges() -> Iterator[tuple[str, str]]:

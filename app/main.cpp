@@ -1,6 +1,6 @@
 // The program: `halab [LAB]` and `halab FILE…` open the window, `halab SUBCOMMAND …` works on the command line.
 
-#include "base/word_wrap.h"
+#include "base/text_wrap.h"
 #include "cli/operate/server_query.h"
 #include "cli/commands.h"
 #include "cli/operate/draw.h"
@@ -11,6 +11,7 @@
 #include "common/lab_names.h"
 #include "common/link_file.h"
 #include "common/terminal.h"
+#include "lint/lab_linter.h"
 
 #include <QCoreApplication>
 #include <QFileInfo>
@@ -259,6 +260,7 @@ int dispatch(int argc, char** argv)
 
 int main(int argc, char** argv)
 {
+    halab::lint::passLinterToLabs();
     halab::app::terminal::initialize();
     if (const auto columns = halab::app::terminal::columns())
         halab::limitWrapColumns(std::size_t(*columns));

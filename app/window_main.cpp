@@ -6,9 +6,11 @@
 #include "gui/teach/present/save_slides.h"
 #include "gui/views/topology/topology_export.h"
 #include "gui/shell/run_window.h"
+#include "lint/lab_linter.h"
 
 int main(int argc, char** argv)
 {
+    halab::lint::passLinterToLabs();
     const halab::app::Arguments arguments(argv + 1, argv + argc);
     const auto name = arguments.empty() ? std::string() : arguments.front();
     const auto command = name == "draw" ? halab::app::runDrawCommandWithFonts

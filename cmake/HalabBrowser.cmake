@@ -19,7 +19,6 @@ halab_library(PkgConfig::ZSTD zstd)
 halab_library(ZLIB::ZLIB z)
 halab_library(PkgConfig::ZIP zip)
 halab_library(Snappy::snappy snappy)
-halab_library(tl::expected)
 halab_library(crypt) # part of Emscripten's C library
 
 set(Protobuf_INCLUDE_DIR ${HALAB_LIBRARIES}/include)
@@ -28,5 +27,5 @@ set(Protobuf_LITE_LIBRARY ${Protobuf_LIBRARY})
 set(Protobuf_PROTOC_EXECUTABLE /usr/bin/protoc)
 find_package(Protobuf MODULE REQUIRED)
 
-add_compile_options(-fwasm-exceptions "SHELL:$<$<COMPILE_LANGUAGE:CXX>:-include ${CMAKE_SOURCE_DIR}/engine/host/browser/from_chars.h>")
+add_compile_options(-fwasm-exceptions "SHELL:$<$<COMPILE_LANGUAGE:CXX>:-include ${CMAKE_SOURCE_DIR}/engine/core/host/browser/from_chars.h>")
 add_link_options(-fwasm-exceptions)

@@ -1,10 +1,11 @@
-# halab_embed(TARGET FILE...): the bytes of each FILE (a path below engine/, or conf/… or resources/…) as a constant of TARGET.
+# halab_embed(TARGET FILE...): the bytes of each FILE (a path in TARGET's part, or conf/… or resources/…) as a constant of TARGET.
 #
-# engine/alertmanager/ui/style.css is included as "alertmanager/ui/style.css.h" and is there
+# engine/servers/alertmanager/ui/style.css is included as "alertmanager/ui/style.css.h" and is there
 # halab::embedded::alertmanager_ui_style_css, a std::string_view. Made anew when the file changes.
 function(halab_embed target)
+    get_target_property(part ${target} HALAB_PART)
     foreach(file ${ARGN})
-        set(source ${CMAKE_SOURCE_DIR}/engine/${file})
+        set(source ${CMAKE_SOURCE_DIR}/engine/${part}/${file})
         if(file MATCHES "^(conf|resources)/")
             set(source ${CMAKE_SOURCE_DIR}/${file})
         endif()

@@ -1,8 +1,14 @@
 # Finds the dependencies of the desktop build. HalabBrowser.cmake does the same for the web build.
-set(halab_oldest_GNU 12)
-set(halab_oldest_Clang 16)
-if(CMAKE_CXX_COMPILER_VERSION VERSION_LESS "${halab_oldest_${CMAKE_CXX_COMPILER_ID}}")
-    message(FATAL_ERROR "HA Lab needs GCC 12, Clang 16 or later. ${CMAKE_CXX_COMPILER} is ${CMAKE_CXX_COMPILER_VERSION}.")
+include(CheckSourceCompiles)
+check_source_compiles(CXX [[
+    #include <version>
+    #if _GLIBCXX_RELEASE < 16 || (defined(__clang__) && __clang_major__ < 22)
+    #error
+    #endif
+    int main() { }]] HALAB_HAS_RECENT_COMPILER)
+if(NOT HALAB_HAS_RECENT_COMPILER)
+    message(FATAL_ERROR "HA Lab needs GCC 16, or Clang 22 with the C++ library of GCC 16, or later versions. "
+        "${CMAKE_CXX_COMPILER} is ${CMAKE_CXX_COMPILER_VERSION}.")
 endif()
 find_package(Qt6 6.4 REQUIRED COMPONENTS Core Network Gui Widgets Charts)
 find_package(yaml-cpp 0.7 REQUIRED)
@@ -12,7 +18,6 @@ endif()
 find_package(Protobuf REQUIRED)
 find_package(ZLIB REQUIRED)
 find_package(Snappy REQUIRED)
-find_package(tl-expected REQUIRED)
 find_package(PkgConfig REQUIRED)
 pkg_check_modules(RE2 REQUIRED IMPORTED_TARGET re2)
 pkg_check_modules(YAML REQUIRED IMPORTED_TARGET yaml-0.1)

@@ -1,6 +1,6 @@
 # -DHALAB_PORTABLE=ON statically links the libraries whose sonames change between Debian releases, so that a package or
 # archive built on the oldest release also runs on later ones. Only Qt and the system libraries stay dynamic.
-option(HALAB_PORTABLE "Link yaml-cpp, RE2, protobuf, snappy, libzip, qrcodegen and xxhash statically" OFF)
+option(HALAB_PORTABLE "Link the C++ library, yaml-cpp, RE2, protobuf, snappy, libzip, qrcodegen and xxhash statically" OFF)
 
 # halab_link_statically(LIBRARY TARGET...): replaces LIBRARY's .so with its .a in the imported targets.
 function(halab_link_statically library)
@@ -19,6 +19,7 @@ function(halab_link_statically library)
 endfunction()
 
 if(HALAB_PORTABLE)
+    add_link_options(-static-libstdc++) # the systems that run the release have an older one
     halab_link_statically(yaml-cpp yaml-cpp)
     halab_link_statically(re2 PkgConfig::RE2)
     halab_link_statically(xxhash PkgConfig::XXHASH)

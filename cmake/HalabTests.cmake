@@ -82,14 +82,15 @@ function(halab_test_class folder file)
         ENVIRONMENT "${environment};QTEST_FUNCTION_TIMEOUT=${timeout}000")
 endfunction()
 
-# halab_tests(NAME [SPLIT] [GUI] [PCH name] [BATCH_SIZE files] [DEPENDS target...]): builds tests/NAME as the program
-# test_NAME. Each *_test.cpp in it holds one class. PCH names the shared precompiled header, by default pch_tests.
+# halab_tests([PART/]NAME [SPLIT] [GUI] [PCH name] [BATCH_SIZE files] [DEPENDS target...]): builds this folder as the
+# program test_NAME. Each *_test.cpp in it holds one class. PCH names the shared precompiled header, by default pch_tests.
 #
 # With SPLIT, the quick tier runs test_NAME_quick instead, so that it does not compile the classes of the other tiers.
 # With GUI, the classes get a QApplication.
-function(halab_tests name)
+function(halab_tests path)
+    cmake_path(GET path FILENAME name)
     cmake_parse_arguments(ARG "SPLIT;GUI" "PCH;BATCH_SIZE" "DEPENDS" ${ARGN})
-    file(GLOB_RECURSE sources CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/${name}/*.cpp)
+    file(GLOB_RECURSE sources CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/${path}/*.cpp)
     set(classes ${sources})
     list(FILTER classes INCLUDE REGEX "_test\\.cpp$")
     set(options DEPENDS ${ARG_DEPENDS} PCH ${ARG_PCH} BATCH_SIZE ${ARG_BATCH_SIZE})
@@ -140,7 +141,7 @@ function(halab_compile_tests target folder)
     set(moc_folder ${CMAKE_CURRENT_BINARY_DIR}/moc/${folder})
     halab_moc(ARG_SOURCES ${moc_folder})
     target_sources(${target} PRIVATE ${ARG_SOURCES})
-    target_include_directories(${target} PRIVATE ${CMAKE_SOURCE_DIR}/engine ${CMAKE_SOURCE_DIR}/tests ${moc_folder})
+    target_include_directories(${target} PRIVATE ${halab_engine_roots} ${halab_test_roots} ${moc_folder})
     target_link_libraries(${target} PUBLIC halab_options Qt6::Test ${ARG_DEPENDS})
     if(NOT ARG_PCH)
         set(ARG_PCH pch_tests)

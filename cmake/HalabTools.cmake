@@ -2,7 +2,7 @@
 
 add_library(halab_options INTERFACE)
 include(HalabQuick)
-if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU" AND CMAKE_CXX_COMPILER_VERSION VERSION_GREATER_EQUAL 13)
+if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
     # It takes each reference that a function returns for one to the function's temporary arguments, and an optional that
     # is moved for one that has no value.
     target_compile_options(halab_options INTERFACE -Wno-dangling-reference -Wno-maybe-uninitialized)
@@ -18,6 +18,11 @@ endif()
 target_compile_definitions(halab_options INTERFACE
     QT_NO_CAST_FROM_BYTEARRAY QT_NO_KEYWORDS QT_NO_FOREACH
     HALAB_VERSION="${PROJECT_VERSION}")
+
+if(NOT HALAB_SANITIZE AND NOT CMAKE_BUILD_TYPE STREQUAL "Debug")
+    # GCC's library would check each access in unoptimised code, which is most of the program that run.sh builds.
+    target_compile_definitions(halab_options INTERFACE _GLIBCXX_NO_ASSERTIONS)
+endif()
 
 if(HALAB_SANITIZE OR HALAB_FUZZ)
     add_compile_options(-fsanitize=address,undefined -fno-omit-frame-pointer -fno-sanitize-recover=undefined)

@@ -33,11 +33,11 @@ endfunction()
 # unfinished and removes obsolete ones. The English file holds only plural forms.
 if(HALAB_LUPDATE)
     # All of app/ and engine/. lupdate follows includes into the folders that it is given. If it found base/i18n.h that way,
-    # it would put the engine's texts into the context "halab::I18n", and the program asks for "I18n". So engine/base is
+    # it would put the engine's texts into the context "halab::I18n", and the program asks for "I18n". So engine/core/base is
     # given file by file.
     file(GLOB engine RELATIVE ${CMAKE_SOURCE_DIR} CONFIGURE_DEPENDS
-        ${CMAKE_SOURCE_DIR}/engine/* ${CMAKE_SOURCE_DIR}/engine/base/*)
-    list(REMOVE_ITEM engine engine/base engine/CMakeLists.txt)
+        ${CMAKE_SOURCE_DIR}/engine/*/* ${CMAKE_SOURCE_DIR}/engine/core/base/*)
+    list(FILTER engine EXCLUDE REGEX "^engine/core/base$|README")
     set(update ${HALAB_LUPDATE} -silent -extensions cpp,h -tr-function-alias tr+=trNoop -locations none -no-obsolete
         app ${engine} -I app)
     file(GLOB languages CONFIGURE_DEPENDS ${halab_translations}/halab_*.ts)

@@ -7,7 +7,7 @@ build_packages=(
     qt6-base-dev libqt6opengl6-dev qt6-charts-dev qt6-wayland
     qt6-l10n-tools qt6-translations-l10n # the window's languages; Qt's own texts
     libyaml-cpp-dev libyaml-dev libre2-dev zlib1g-dev libzip-dev libzstd-dev libqrcodegencpp-dev
-    protobuf-compiler libprotobuf-dev libxxhash-dev libsnappy-dev libexpected-dev libcrypt-dev libreadline-dev
+    protobuf-compiler libprotobuf-dev libxxhash-dev libsnappy-dev libcrypt-dev libreadline-dev
     fonts-inter fonts-dejavu-core tzdata
     ca-certificates openssl # the system's authorities; the certificates of the tests
 )
@@ -28,6 +28,18 @@ qt_version() {
 
 apt_offers_qt() {
     command -v dpkg >/dev/null && dpkg --compare-versions "$(qt_version)" ge 6.4
+}
+
+# has_version PROGRAM OLDEST: succeeds if PROGRAM is installed, and its --version names OLDEST or a later version.
+has_version() {
+    local version
+    version=$("$1" --version 2>/dev/null | sed -nE '1s/.*[ v]([0-9]+\.[0-9.]+).*/\1/p')
+    [ -n "$version" ] && printf '%s\n' "$2" "$version" | sort --check=quiet --version-sort
+}
+
+# Succeeds if GCC and CMake are recent enough. Those of Debian 12 and 13 are not.
+has_toolchain() {
+    has_version g++ 16 && has_version cmake 4.4
 }
 
 can_become_root() {
@@ -104,11 +116,10 @@ install_packages() {
 
 # preset_packages PRESET [NAME...]: prints the packages of a preset's compiler and libraries, and the named ones.
 preset_packages() {
-    local version='' compiler=()
-    [ "$(system_release)" != bookworm ] || version=-16 # see clang_toolchain.cmake
+    local compiler=()
     case $1 in
-    quick | dev | install) compiler=("clang$version") ;;
-    asan | fuzz) compiler=("clang$version" "libclang-rt$version-dev" "llvm$version") ;; # llvm has the symbolizer
+    quick | dev | install) compiler=(clang-22) ;; # see clang_toolchain.cmake
+    asan | fuzz) compiler=(clang-22 libclang-rt-22-dev llvm-22) ;; # llvm has the symbolizer
     esac
     printf '%s\n' "${build_packages[@]}" "${compiler[@]}" "${@:2}"
 }

@@ -19,6 +19,7 @@ provide_dependencies() {
 # use_apt PRESET [APT_PACKAGE...]: installs what is missing, or sets `apt_problem`.
 use_apt() {
     apt_problem=$(find_apt_problem)
+    [ -n "$apt_problem" ] || has_toolchain || apt_problem="GCC 16 and CMake 4.4 are not both installed."
     [ -z "$apt_problem" ] || return 1
     (install_build_packages "$@") && return
     apt_problem="apt could not install the missing packages."
@@ -78,7 +79,7 @@ create_conda_environment() {
     fi
     [ -z "$apt_problem" ] || printf '%s\n' "$apt_problem" "$system_problem"
     echo "${conda##*/} now gets a compiler and the libraries from conda-forge."
-    echo "It downloads about 400 MB, and needs about 2 GB in $conda_environment"
+    echo "It downloads about 500 MB, and needs about 3 GB in $conda_environment"
     rm -rf "$conda_environment"
     "$conda" create --yes --quiet --prefix "$conda_environment" --override-channels --channel conda-forge "$@" && return
     conda_problem="${conda##*/} could not create the environment."
@@ -92,18 +93,18 @@ install_command() {
         echo sudo dnf install clang gcc-c++ cmake ninja-build ccache mold gawk pkgconf-pkg-config qt6-qtbase-devel \
             qt6-qtcharts-devel qt6-linguist qt6-qttranslations qt6-qtwayland yaml-cpp-devel libyaml-devel re2-devel \
             zlib-devel libzip-devel libzstd-devel protobuf-devel protobuf-lite-devel xxhash-devel snappy-devel \
-            expected-devel libxcrypt-devel readline-devel rsms-inter-fonts dejavu-sans-mono-fonts curl iproute \
+            libxcrypt-devel readline-devel rsms-inter-fonts dejavu-sans-mono-fonts curl iproute \
             openssl unzip
     elif command -v pacman >/dev/null; then
         echo sudo pacman -S --needed clang gcc cmake ninja ccache mold pkgconf qt6-base qt6-charts qt6-tools \
-            qt6-translations qt6-wayland yaml-cpp libyaml re2 zlib libzip zstd protobuf xxhash snappy tl-expected \
+            qt6-translations qt6-wayland yaml-cpp libyaml re2 zlib libzip zstd protobuf xxhash snappy \
             libxcrypt readline inter-font ttf-dejavu curl iproute2 openssl unzip
     elif command -v zypper >/dev/null; then
         echo sudo zypper install clang gcc-c++ cmake ninja ccache mold gawk pkgconf-pkg-config qt6-base-devel \
             qt6-charts-devel qt6-linguist-devel qt6-translations qt6-wayland yaml-cpp-devel libyaml-devel re2-devel \
-            zlib-devel libzip-devel libzstd-devel protobuf-devel xxhash-devel snappy-devel "'cmake(tl-expected)'" \
+            zlib-devel libzip-devel libzstd-devel protobuf-devel xxhash-devel snappy-devel \
             libxcrypt-devel readline-devel inter-fonts dejavu-fonts curl iproute2 openssl unzip
-    elif apt_offers_qt; then
+    elif apt_offers_qt && has_toolchain; then
         mapfile -t packages < <(preset_packages "$@")
         mapfile -t packages < <(missing_packages "${packages[@]}")
         echo sudo apt-get install "${packages[@]}"
@@ -115,7 +116,7 @@ explain_missing_dependencies() {
     local command
     command=$(install_command "$@")
     {
-        echo "HA Lab needs a C++20 compiler, Qt 6.4 or later and some libraries."
+        echo "HA Lab needs GCC 16, CMake 4.4 and Qt 6.4, or later versions, and some libraries."
         printf '  %s\n' "$apt_problem" "$system_problem" "$conda_problem"
         [ -z "$command" ] || printf 'To install them, run this command, and then try again:\n\n  %s\n\n' "$command"
         echo "With micromamba, mamba or conda, this script gets them itself, without root."

@@ -1,4 +1,4 @@
-# cmake -DSOURCE=file -DHEADER=file.h -DNAME=path/in/engine -P embed_file.cmake
+# cmake -DSOURCE=file -DHEADER=file.h -DNAME=path/in/part -P embed_file.cmake
 file(READ ${SOURCE} bytes HEX)
 string(LENGTH "${bytes}" digits)
 math(EXPR size "${digits} / 2")

@@ -7,7 +7,7 @@ halab_exclude_from_quick_tier(vectors ".*_vector")
 # These need a program that the quick tier does not install, or a privilege such as creating a network device.
 halab_exclude_from_quick_tier(external
     "oracle\\..*" "web\\..*" ".*_oracle"
-    app.course_day app.decimal_comma app.recordings app.vote_page app.worlds base.workbook export.debian_runs
+    app.course_day app.decimal_comma app.outside app.recordings app.vote_page app.worlds base.workbook export.debian_runs
     export.export_checks deploy.fields export.export_cluster export.export_operator
     export.export_programs export.export_proof host.loopback host.program_world installed.completion installed.pages lab.guest
     prometheus.web_pages scripts.lint_selection scripts.namespaces scripts.test_run terminal.real_terminal)
@@ -24,15 +24,15 @@ halab_exclude_from_quick_tier(slow
     app.several_answers app.sharing app.silence_tools app.state_picture app.states app.step_again app.step_charts
     app.story app.time app.translated_window app.trial app.unsaved_work app.variation_view app.watching app.window_size
     app.evidence app.lesson_layout app.picture_truth app.picture_rules app.designer app.step_stage app.demo app.drawing app.moment_hold
-    app.calm_view app.talk app.talk_room app.four_uses export_trial.renaming
-    rootcause.verdict_properties rootcause.address_changes lab.weak_spots
-    pairing.check_agrees drill.one_verdict rootcause.design_sweep
+    app.reload app.calm_view app.window_memory app.talk app.talk_room app.four_uses export_trial.renaming
+    rootcause.verdict_properties rootcause.address_changes rootcause.drill_targets lab.weak_spots
+    pairing.check_agrees pairing.secret_audience drill.one_verdict rootcause.design_sweep
     rootcause.drill_fidelity rootcause.drill_mutants export.export_meaning export_trial.export_trial
     export.secret_outputs lint.unreadable installed.nonsense installed.programs
     lab.on_call lab.incident_verdict app.on_call terminal.on_call lab.old_progress lab.other_timings lab.variation
     lab.any_way lab.any_way_loopback lab.built_pairs lab.busy_machine lab.debrief lab.every_command
     lab.every_lab_loopback lab.forks lab.idle_student lab.near_misses lab.omitted_steps lab.recording lab.same_seed
-    app.diagnosis_help lab.present_state lab.undo lab.drawing lab.design_forms convert.design_routing app.renamed_export app.side_panel app.pair_page app.lesson_help app.design_drafts app.first_demo installed.foreign_files
+    app.diagnosis_help lab.present_state lab.undo lab.drawing lab.design_forms convert.design_routing app.renamed_export app.side_panel app.pair_page app.lesson_help app.design_drafts app.drafts app.first_demo installed.foreign_files installed.interrupted_writes
     lab.card_address lab.demonstrations lab.own_pace lab.own_work lab.repair_mutants lab.step_story lab.stop_points lab.true_sentences lab.wrong_ways terminal.whole_course)
 
 # These limit the processor time for large inputs. The quick tier also runs with sanitizers, which multiply that time.
@@ -45,7 +45,7 @@ halab_exclude_from_quick_tier(extended
     app.editing app.expression_answer app.expression_completion app.fault_commands app.fire_alert app.foreign_texts
     app.glossary app.group_cards app.kind_looks app.lab_pictures app.lab_search app.lane_layout app.lesson_notes
     app.links app.linted app.looks app.manual app.new_lab app.notifications app.one_count app.opening app.outputs app.pack
-    app.page_tree app.panes app.past app.platform app.presentation app.progress_file app.run_comparison app.scrape_cost
+    app.page_tree app.panes app.past app.platform app.presentation app.progress_file app.scrape_cost
     app.scripts app.scripts_on_paper app.sequence app.serve app.small_screen app.spread app.spread_theory
     app.state_history app.step_story_view app.time_line app.touch app.view_history app.zips convert.draw_command
     convert.kept_faults convert.placement deploy.command_line deploy.saved_files drill.drill drill.drill_command

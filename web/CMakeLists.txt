@@ -2,7 +2,7 @@
 
 # Writes the index of the labs during the build.
 add_executable(index_labs index_labs.cpp)
-target_link_libraries(index_labs PRIVATE halab_options halab::lab embind)
+target_link_libraries(index_labs PRIVATE halab_options halab::lab halab::lint embind)
 target_link_options(index_labs PRIVATE -O1 -sNODERAWFS=1 -sEXIT_RUNTIME=1)
 
 # The GUI, loaded by web/page. Labs, their configurations, time zones and fonts are preloaded into its file system.

@@ -24,6 +24,7 @@ cd "$(dirname "${BASH_SOURCE[0]}")/.."
 source cmake/setup.sh
 source cmake/fetch_source.sh
 require_apt "Building the web app needs Debian 12 or 13. See docs/web.md."
+has_version cmake 4.4 || { echo "Building the web app needs CMake 4.4 or later." >&2 && exit 1; }
 if [ -n "$built_qt" ] && [ ! -e "$built_qt" ]; then
     echo "HALAB_QT_WASM names $built_qt, which does not exist." >&2
     exit 1
@@ -53,8 +54,8 @@ fi
 
 libraries=$cache/libraries
 qt=${built_qt:-$cache/qt}
-packages=(emscripten cmake ninja-build ccache g++ qt6-base-dev qt6-base-dev-tools qt6-l10n-tools qt6-translations-l10n
-    protobuf-compiler libexpected-dev dpkg-dev python3-six unicode-data tzdata fonts-inter)
+packages=(emscripten ninja-build ccache g++ qt6-base-dev qt6-base-dev-tools qt6-l10n-tools qt6-translations-l10n
+    protobuf-compiler dpkg-dev python3-six unicode-data tzdata fonts-inter)
 export EMSDK=/usr/share/emscripten EM_COMPILER_WRAPPER=/usr/bin/ccache # read by Qt and Emscripten
 
 make_libraries() {
@@ -110,7 +111,7 @@ make_page() {
 notices() {
     local file
     cat resources/copyright LICENSE
-    for file in /usr/share/doc/{qt6-base-dev,emscripten,libexpected-dev,fonts-inter,tzdata}/copyright \
+    for file in /usr/share/doc/{qt6-base-dev,emscripten,fonts-inter,tzdata}/copyright \
         "$cache"/sources/*/{LICENSE,License,COPYING}; do
         [ ! -f "$file" ] || { printf '\n==== %s\n\n' "$(basename "$(dirname "$file")")" && cat "$file"; }
     done

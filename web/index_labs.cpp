@@ -5,12 +5,14 @@
 #include "base/i18n.h"
 #include "host/world.h"
 #include "lab/loading/course_index.h"
+#include "lint/lab_linter.h"
 
 #include <fstream>
 #include <iostream>
 
 int main(int argc, char** argv)
 {
+    halab::lint::passLinterToLabs();
     if (argc != 4) {
         std::cerr << "usage: index_labs LABS_FOLDER LANGUAGE OUTPUT_FILE\n";
         return 2;

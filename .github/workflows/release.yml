@@ -22,6 +22,7 @@ jobs:
       - uses: actions/checkout@v7
         with:
           persist-credentials: false
+      - uses: ./.github/actions/toolchain
       - run: ./release.sh
       - uses: actions/upload-artifact@v7
         with:

@@ -34,6 +34,7 @@ jobs:
         with:
           fetch-depth: 0 # for .ci/lint
           persist-credentials: false
+      - uses: ./.github/actions/toolchain
       - run: ${{ matrix.command }}
       - name: Keep the logs and the failing inputs
         if: failure()

@@ -30,6 +30,7 @@ jobs:
         with:
           fetch-depth: 0 # the first three stages need the history to select their files
           persist-credentials: false
+      - uses: ./.github/actions/toolchain
       - name: Cache the compiler's results
         if: matrix.stage != 'format' && matrix.stage != 'lint' && matrix.stage != 'compile'
         uses: actions/cache@v5

@@ -2,11 +2,11 @@
 
 #include "base/i18n.h"
 #include "base/text.h"
+#include "base/text_wrap.h"
 #include "cluster/picture/columns.h"
 #include "common/demo/scene_card.h"
 #include "common/node_state/state_texts.h"
 #include "common/plain_text.h"
-#include "common/text_wrap.h"
 
 #include <algorithm>
 #include <array>

@@ -4,8 +4,8 @@
 #include "cli/lab_play.h"
 #include "cli/slides_request.h"
 #include "cli/talk_printer.h"
-#include "common/lab_opening.h"
-#include "common/output_file.h"
+#include "common/labs/lab_opening.h"
+#include "common/output/output_file.h"
 #include "common/terminal.h"
 
 #include <QString>

@@ -2,6 +2,7 @@
 
 #include "base/i18n.h"
 #include "base/text.h"
+#include "base/text_wrap.h"
 #include "cli/lab_play.h"
 #include "cli/text_chart.h"
 #include "common/demo/demo_player.h"
@@ -10,7 +11,6 @@
 #include "common/node_state/story_part.h"
 #include "common/plain_text.h"
 #include "common/terminal.h"
-#include "common/text_wrap.h"
 #include "lab/runner/runner.h"
 #include "redact/messages.h"
 #include "redact/secret_set.h"

@@ -1,7 +1,7 @@
 #include "cli/lab_table.h"
 
 #include "base/display_escape.h"
-#include "common/text_wrap.h"
+#include "base/text_wrap.h"
 
 #include <algorithm>
 #include <iterator>

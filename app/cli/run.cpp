@@ -14,11 +14,12 @@
 #include "common/command_line.h"
 #include "common/data_folder.h"
 #include "common/lab_names.h"
-#include "common/lab_opening.h"
+#include "common/labs/cluster_folder.h"
+#include "common/labs/lab_opening.h"
 #include "common/language.h"
 #include "common/link_file.h"
 #include "common/open_cluster.h"
-#include "common/output_file.h"
+#include "common/output/output_file.h"
 #include "common/recording_file.h"
 #include "common/talk/talk.h"
 #include "common/terminal.h"
@@ -53,7 +54,7 @@ Result<std::string> resolveLabFolder(const std::vector<std::string>& names, cons
     auto lab = names.size() == 1 ? findLab(names.front()) : fail(ErrorKind::NotFound, {});
     const bool isPath = names.size() > 1 || isReadablePath(names.front());
     if (!lab && !isPath)
-        return tl::unexpected(suggestTrack(names.front(), lab.error()));
+        return std::unexpected(suggestTrack(names.front(), lab.error()));
     return lab ? lab : openAsCluster(names, &notes, fileOptions);
 }
 
@@ -90,7 +91,7 @@ Result<std::string> extractRecordedLab(const lab::Recording& recording, const QT
 class ConsoleListener final : public lab::LessonController::Listener {
 public:
     void onRunOpening() override { history.clear(); }
-    void onRunFailed(const Error& error) override { failure = tl::unexpected(error); }
+    void onRunFailed(const Error& error) override { failure = std::unexpected(error); }
     void onRequestRejected(const std::string& reason) override { terminal::lines("", reason); }
 
     Status failure;
@@ -98,11 +99,11 @@ public:
 };
 
 /// Plays the lab with piped or scripted commands. Restarting a step starts a new run.
-Result<PlayResult> playWithConsole(
-    lab::LessonController& controller, const ConsoleListener& listener, Progress& progress, CommandReader lines)
+Result<PlayResult> playWithConsole(lab::LessonController& controller, const ConsoleListener& listener,
+    Progress& progress, CommandReader lines, const std::string& ownFolder)
 {
     const bool isInteractive = !lines.isScript();
-    LabConsole console(controller, listener.history, std::move(lines));
+    LabConsole console(controller, listener.history, std::move(lines), ownFolder);
     if (isInteractive)
         terminal::line(console.helpText());
     if (isInteractive && controller.run()->world().kind() == "simulated")
@@ -120,6 +121,8 @@ Result<PlayResult> playWithConsole(
             result.code = exitUnknown;
             result.why = "interrupted before the end of the script";
         }
+        if (console.cluster().hasDraft())
+            terminal::line("Your unsaved changes are kept in a draft. Run this cluster on a terminal to restore them.");
         if (wasInterrupted() || !controller.needsNewRun())
             return result;
         progress.leave();
@@ -237,7 +240,7 @@ int runLab(const Arguments& arguments)
     accessFlags.applyTo(options);
     if (const auto status = demoFlags.validate(inputs, options); !status)
         return reportRunError(status.error().toString());
-    const auto lines = script.empty() ? Result<CommandReader>() : CommandReader::fromScript(script);
+    auto lines = script.empty() ? Result<CommandReader>() : CommandReader::fromScript(script);
     if (!lines)
         return reportRunError(lines.error().toString());
     if (const auto status =
@@ -278,9 +281,11 @@ int runLab(const Arguments& arguments)
         return recordingPath.empty() ? Status{} : saveSessionRecording(run, recordingPath);
     };
     options.controls = lab::Controls::Terminal;
+    const auto ownFolder = !*recorded && isOwnClusterFolder(*folder) ? *folder : std::string();
     if (!solve && script.empty() && canPlayAtPrompt()) {
         const auto code = playAtPrompt({.options = options,
             .name = labs.front(),
+            .ownFolder = ownFolder,
             .sharesProgress = !*recorded,
             .open = openRun,
             .onEnd = saveRecording});
@@ -296,8 +301,8 @@ int runLab(const Arguments& arguments)
     controller.adopt(std::move(*session), options);
     Progress progress(*controller.run(), isatty(STDOUT_FILENO) == 1);
     progress.begin();
-    const auto played =
-        solve ? playSolution(*controller.run(), progress) : playWithConsole(controller, listener, progress, *lines);
+    const auto played = solve ? playSolution(*controller.run(), progress)
+                              : playWithConsole(controller, listener, progress, std::move(*lines), ownFolder);
     if (!played)
         return reportRunError(played.error().toString());
     const auto& result = *played;

@@ -1,10 +1,10 @@
 #include "cli/talk_printer.h"
 
+#include "base/text_wrap.h"
 #include "cli/demo_printer.h"
 #include "cli/lab_play.h"
 #include "common/plain_text.h"
 #include "common/terminal.h"
-#include "common/text_wrap.h"
 
 #include <algorithm>
 

@@ -3,8 +3,9 @@
 #include "base/unzip.h"
 #include "common/closest_word.h"
 #include "common/lab_names.h"
-#include "common/user_labs.h"
-#include "common/zipped_lab.h"
+#include "common/labs/user_labs.h"
+#include "common/labs/zipped_lab.h"
+#include "common/output/output_folder.h"
 #include "host/world.h"
 #include "lab/loading/course.h"
 
@@ -83,7 +84,10 @@ Result<std::string> findLab(const std::string& name)
 {
     const auto text = QString::fromStdString(name);
     const QFileInfo given(text);
-    if (given.isFile() && given.fileName() == QLatin1String("lab.yaml"))
+    const bool isLabFile = given.isFile() && given.fileName() == QLatin1String("lab.yaml");
+    if (isLabFile || (!name.empty() && QFileInfo::exists(text + QStringLiteral("/lab.yaml"))))
+        HALAB_TRY(recoverInterruptedWrite(isLabFile ? given.absolutePath().toStdString() : name));
+    if (isLabFile)
         return given.absolutePath().toStdString();
     if (given.isFile() && hasZipExtension(name))
         return unpackLab(name);

@@ -1,5 +1,6 @@
 #include "common/next_command.h"
 
+#include "base/letters.h"
 #include "base/shell_quote.h"
 #include "base/text.h"
 #include "common/deployment_files.h"
@@ -128,6 +129,8 @@ std::string suggestPair(const deploy::DeploymentInput& input)
         std::ranges::any_of(input.deployment.servers, isUnstarted))
         return {};
     const std::string folder = folderOf(deploy::rootFolderOf(input.files));
+    if (!pairing::planPair(input, {.folder = folder}).problem.empty())
+        return {};
     return "To make it a pair in your own files: halab pair " + quotedForShell(folder.empty() ? "." : folder) + "\n";
 }
 
@@ -137,7 +140,7 @@ bool isServerLogFile(const std::string& path)
     QFile file(QString::fromStdString(path));
     return explain::isNamedLikeALog(path) ||
         (QFileInfo(file).isFile() && file.open(QIODevice::ReadOnly) &&
-            explain::looksLikeServerLog(file.read(sampleBytes).toStdString()));
+            explain::looksLikeServerLog(toUtf8(file.read(sampleBytes).toStdString())));
 }
 
 } // namespace halab::app

@@ -20,7 +20,8 @@ std::string suggestCommandFor(const std::vector<std::string>& paths, std::string
 /// Returns the command to try after a drill has refused `input` with `error`.
 std::string suggestNextCommand(const deploy::DeploymentInput& input, const Error& error);
 
-/// Returns a line that points to `halab pair` if the user's files deploy a single server, or else an empty string.
+/// Returns a line that points to `halab pair` if the user's files deploy a single server that it can double.
+/// Otherwise returns an empty string.
 std::string suggestPair(const deploy::DeploymentInput& input);
 
 /// Returns true if the file at `path` has the name or the first lines of a server's log.

@@ -4,9 +4,12 @@
 #include "cluster/design/lab_text.h"
 #include "common/data_folder.h"
 #include "common/next_command.h"
+#include "common/output/audience.h"
+#include "common/output/output_folder.h"
 #include "convert/imported_cluster.h"
 #include "convert/selection.h"
 #include "deploy/paths.h"
+#include "host/private_files.h"
 #include "host/world.h"
 
 #include <QDir>
@@ -18,6 +21,7 @@
 
 #include <algorithm>
 #include <map>
+#include <tuple>
 
 namespace halab::app {
 
@@ -80,6 +84,8 @@ Result<std::string> writeClusterFolder(
 {
     for (int number = 1;; ++number) {
         auto folder = preferredFolder + (number == 1 ? "" : "-" + std::to_string(number));
+        if (!recoverInterruptedWrite(folder))
+            continue;
         auto existing = readFolderContents(QString::fromStdString(folder));
         const auto checksum = existing.extract(checksumFileName);
         if (existing == cluster.files)
@@ -87,7 +93,7 @@ Result<std::string> writeClusterFolder(
         if (!existing.empty() && checksum && checksum.mapped() != contentsChecksum(existing))
             continue;
         const auto newChecksum = contentsChecksum(cluster.files);
-        auto changes = FileChanges::inFolder(folder, cluster.files);
+        auto changes = makePrivateCopies(disk, folder, cluster.files);
         changes.files[folder + "/" + checksumFileName] = {newChecksum};
         for (const auto& [path, text] : existing)
             changes.files.try_emplace(folder + "/" + path, FileChange{std::nullopt});
@@ -122,9 +128,7 @@ Result<std::string> writeGeneratedCluster(
 {
     const auto keyHash = QString::number(fnv1a(key), 16).right(8).toStdString();
     // The copies have the secrets of files that may be private. A failure here shows when the files are written.
-    const auto parent = QString::fromStdString(clustersFolder());
-    if (QDir().mkpath(parent))
-        QFile::setPermissions(parent, QFile::ReadOwner | QFile::WriteOwner | QFile::ExeOwner);
+    std::ignore = makePrivateFolder(clustersFolder());
     const auto machine = makeMachineHost();
     return writeClusterFolder(
         machine->host().disk(), clustersFolder() + "/" + lab::labIdFromTitle(title) + "-" + keyHash, cluster);

@@ -39,8 +39,6 @@ QStringList findReferencedAssets(const QString& index)
     QStringList names;
     for (const auto& found : assetPattern.globalMatch(index))
         names << found.captured() + QStringLiteral(".gz");
-    if (index.contains(u"src=\"halab.js\"")) // Older releases have no hash in their file names.
-        names << QStringLiteral("halab.wasm.gz halab.data.gz halab.js qtloader.js start.js").split(u' ');
     return names;
 }
 
@@ -95,7 +93,7 @@ Result<std::string> findWebBuild()
         problem = checked.error().message;
     }
     const auto advice = WebBuildText::tr(
-        "The quickest way to get it is halab-VERSION-web.tar.gz, from Releases on the site where you got HA Lab. In "
+        "The quickest way to get it is halab-VERSION-web.zip, from Releases on the site where you got HA Lab. In "
         "the "
         "source folder, the command web/build.sh builds it. That takes about an hour on two cores, and needs root "
         "except on Debian 13.");

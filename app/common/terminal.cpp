@@ -1,7 +1,7 @@
 #include "common/terminal.h"
 
 #include "base/display_escape.h"
-#include "common/text_wrap.h"
+#include "base/text_wrap.h"
 #include "redact/messages.h"
 
 #include <QByteArray>

@@ -1,6 +1,6 @@
 #pragma once
 
-// Unpacks halab-VERSION-web.tar.gz of a release, so that a class and `halab serve` can take it as it was downloaded.
+// Unpacks halab-VERSION-web.zip of a release, so that a class and `halab serve` can take it as it was downloaded.
 
 #include "base/result.h"
 
@@ -9,7 +9,7 @@
 namespace halab::app {
 
 /// Returns `path` unless it is a file. Unpacks a file into the user's data folder, and returns the folder that has its
-/// index.html. Only the archive's regular files are written, and none outside that folder.
+/// index.html. Nothing is written outside that folder.
 Result<std::string> unpackWebArchive(const std::string& path);
 
 } // namespace halab::app

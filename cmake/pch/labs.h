@@ -8,25 +8,25 @@
 #include "deploy/deployment.h"
 #include "exercise/exercise.h"
 #include "exercise/snapshot.h"
-#include "explain/delivery_tracker.h"
-#include "explain/notification_classifier.h"
 #include "lab/journal/journal.h"
 #include "lab/session.h"
 #include "prometheus/config/config.h"
 #include "promql/ast.h"
+#include "tracking/delivery_tracker.h"
+#include "tracking/notification_history.h"
 
 namespace halab::pch {
 
 /// See instantiateCoreTemplates().
 inline void instantiateLabTemplates(lab::Exercise& exercise, lab::Snapshot& snapshot, lab::LabCommand& command,
-    deploy::Deployment& deployment, explain::DeliveryTracker& deliveries)
+    deploy::Deployment& deployment, tracking::DeliveryTracker& deliveries)
 {
     Result<lab::Exercise> loaded = std::move(exercise);
     Result<deploy::Deployment> read = deployment;
     instantiateValue(snapshot);
     instantiateValue(deployment);
     instantiateContainers(command);
-    deliveries = explain::DeliveryTracker();
+    deliveries = tracking::DeliveryTracker();
 }
 
 } // namespace halab::pch

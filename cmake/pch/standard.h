@@ -2,8 +2,6 @@
 
 // The part of each precompiled header that comes from the standard library.
 
-#include <tl/expected.hpp>
-
 #include <algorithm>
 #include <array>
 #include <atomic>
@@ -12,6 +10,7 @@
 #include <cmath>
 #include <cstdint>
 #include <deque>
+#include <expected>
 #include <functional>
 #include <map>
 #include <memory>

@@ -1,5 +1,5 @@
 # Configures only if the compiler and the libraries can build HA Lab. cmake/dependencies.sh uses it to test a system.
-cmake_minimum_required(VERSION 3.25)
+cmake_minimum_required(VERSION 4.4)
 project(halab_probe LANGUAGES CXX)
 list(APPEND CMAKE_MODULE_PATH ${CMAKE_CURRENT_SOURCE_DIR}/..)
 include(HalabLibraries)

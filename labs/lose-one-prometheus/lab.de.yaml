@@ -257,3 +257,7 @@ texts:
     de: Der Alarm ist beendet, und der Webhook erfährt davon.
   - en: This notification waits up to {{group_interval}} for the next flush. People expect the server to catch up from the other one, but the gap in its samples stays.
     de: Diese Benachrichtigung wartet bis zu {{group_interval}} auf den nächsten Flush. Viele erwarten, dass der Server Daten vom anderen nachholt, aber seine Lücke bleibt.
+  - en: "You can watch in a browser, as in the workshop. Each page links to the other nodes."
+    de: "Du kannst im Browser zusehen, wie im Workshop. Jede Seite verlinkt die anderen Knoten."
+  - en: "In a browser, the webhook lists what it has received."
+    de: "Im Browser listet der Webhook auf, was er bekommen hat."

@@ -257,3 +257,7 @@ texts:
     fr: L’alerte est résolue, et le webhook en est notifié.
   - en: This notification waits up to {{group_interval}} for the next flush. People expect the server to catch up from the other one, but the gap in its samples stays.
     fr: Cette notification attend le prochain flush jusqu’à {{group_interval}}. On s’attend à ce que le serveur récupère les données de l’autre, mais son trou demeure.
+  - en: "You can watch in a browser, as in the workshop. Each page links to the other nodes."
+    fr: "Vous pouvez observer dans un navigateur, comme dans l'atelier. Chaque page mène aux autres nœuds."
+  - en: "In a browser, the webhook lists what it has received."
+    fr: "Dans un navigateur, le webhook liste ce qu'il a reçu."

@@ -1,4 +1,4 @@
-halab: 2
+halab: 5
 id: lose-one-prometheus
 title: Lose one Prometheus
 locale: en
@@ -164,6 +164,10 @@ steps:
 
       The other Prometheus notices it and alerts both Alertmanagers. Watch how many notifications the webhook receives.
     takeaway: Both Alertmanagers had the alert. Only one sent it.
+    browser:
+      at: [survivor, prometheus-1]
+      page: "alerts"
+      text: "You can watch in a browser, as in the workshop. Each page links to the other nodes."
     try:
       run: for a in http://127.0.0.1:9093 http://127.0.0.1:9094; do amtool --alertmanager.url=$a alert query; done
       look: Once the alert fires, each Alertmanager lists `InstanceDown`. Prometheus sends it to both.
@@ -357,6 +361,9 @@ steps:
 
       The next scrape succeeds, and the alert is resolved. Alertmanager reports such changes every {{group_interval}}, so the webhook learns of it a little later.
     takeaway: The alert resolves by itself once a scrape succeeds again.
+    browser:
+      at: webhook
+      text: "In a browser, the webhook lists what it has received."
     kind: do
     production: docker start {{stopped}}
     anchor: {kind: node.started, at: stopped, node_kind: prometheus}

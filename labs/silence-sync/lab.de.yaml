@@ -61,8 +61,8 @@ texts:
     de: 'Ein einziger Matcher genügt: `alertname="InstanceDown"`. Die Silence muss sofort beginnen.'
   - en: Find it on alertmanager-1
     de: Sie auf alertmanager-1 wiederfinden
-  - en: You opened the silences of alertmanager-1
-    de: Du hast die Silences von alertmanager-1 geöffnet
+  - en: You found the silence on alertmanager-1
+    de: Du hast die Silence auf alertmanager-1 gefunden
   - en: How it got there
     de: Wie sie dorthin kam
   - en: How did alertmanager-1 get the silence?
@@ -215,3 +215,11 @@ texts:
     de: Der Webhook wurde benachrichtigt, weil alertmanager-1 keine aktive Silence für den Testalarm hatte. {{do again}} und lass die Silence, wie sie ist.
   - en: No test alert gets past the silence
     de: Kein Testalarm kommt an der Silence vorbei
+  - en: "Or create it in a browser, as in the workshop."
+    de: "Oder leg sie im Browser an, wie im Workshop."
+  - en: "Or look in a browser. If you created the silence there, the lab sends the test alert for you."
+    de: "Oder sieh im Browser nach. Hast du die Silence dort angelegt, sendet das Lab den Testalarm für dich."
+  - en: "Or expire it in a browser."
+    de: "Oder beende sie im Browser."
+  - en: "If you expired the silence in a browser, the lab sends the test alert for you."
+    de: "Hast du die Silence im Browser beendet, sendet das Lab den Testalarm für dich."

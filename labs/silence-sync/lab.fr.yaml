@@ -61,8 +61,8 @@ texts:
     fr: 'Un seul critère suffit : `alertname="InstanceDown"`. Le silence doit commencer maintenant.'
   - en: Find it on alertmanager-1
     fr: Le retrouver sur alertmanager-1
-  - en: You opened the silences of alertmanager-1
-    fr: Vous avez ouvert les silences d'alertmanager-1
+  - en: You found the silence on alertmanager-1
+    fr: Vous avez trouvé le silence sur alertmanager-1
   - en: How it got there
     fr: Comment il y est arrivé
   - en: How did alertmanager-1 get the silence?
@@ -215,3 +215,11 @@ texts:
     fr: Le webhook a été notifié, car alertmanager-1 n'avait pas de silence actif pour l'alerte de test. {{do again}} et laissez le silence tel quel.
   - en: No test alert gets past the silence
     fr: Aucune alerte de test ne passe le silence
+  - en: "Or create it in a browser, as in the workshop."
+    fr: "Ou créez-le dans un navigateur, comme dans l'atelier."
+  - en: "Or look in a browser. If you created the silence there, the lab sends the test alert for you."
+    fr: "Ou regardez dans un navigateur. Si vous y avez créé le silence, le lab envoie l'alerte de test pour vous."
+  - en: "Or expire it in a browser."
+    fr: "Ou faites-le expirer dans un navigateur."
+  - en: "If you expired the silence in a browser, the lab sends the test alert for you."
+    fr: "Si vous avez fait expirer le silence dans un navigateur, le lab envoie l'alerte de test pour vous."

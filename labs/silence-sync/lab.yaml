@@ -1,4 +1,4 @@
-halab: 2
+halab: 5
 id: silence-sync
 title: One silence for all Alertmanagers
 locale: en
@@ -94,6 +94,10 @@ steps:
       1. {{do silence alertmanager-2 alertname=InstanceDown 2h}}.
       2. Watch **alertmanager-1**.
     takeaway: A silence is created on one Alertmanager, and both have it.
+    browser:
+      at: alertmanager-2
+      page: "#/silences/new?filter=alertname=InstanceDown"
+      text: "Or create it in a browser, as in the workshop."
     try:
       run: curl -sS http://127.0.0.1:9093/api/v2/silences
       look: This asks alertmanager-1. Its list is empty at first, and then has a silence for `InstanceDown`.
@@ -168,6 +172,11 @@ steps:
 
       Does it work here? {{do play look}}: alertmanager-1 then receives the alert `InstanceDown`. Watch the webhook.
     takeaway: Alertmanagers copy every silence to each other by gossip.
+    browser:
+      at: alertmanager-1
+      page: "#/silences"
+      text: "Or look in a browser. If you created the silence there, the lab sends the test alert for you."
+      play: true
     try:
       run: amtool --alertmanager.url=http://127.0.0.1:9093 silence query
       look: This asks alertmanager-1. It lists the silence for `InstanceDown`, although you created it on alertmanager-2.
@@ -183,14 +192,18 @@ steps:
       - answer: {id: how, value: gossip}
     checks:
       - id: c3
-        title: You opened the silences of alertmanager-1
+        title: You found the silence on alertmanager-1
         points: 5
-        ui: {opened: alertmanager-1/silences}
+        any:
+          - ui: {opened: alertmanager-1/silences}
+          - event: {kind: answer, match: {id: how}}
         headless: skip
       - id: tested
         title: alertmanager-1 has decided on a test alert
         points: 0
-        decision: &heldBack {at: alertmanager-1, reason: silenced}
+        any:
+          - decision: &heldBack {at: alertmanager-1, reason: silenced}
+          - event: {kind: silence.expired, at: alertmanager-1, by: api} # the student has gone on to the next step
         headless: skip
         fail: &notHeldBack
           - when: {notification: {receiver: webhook, status: firing}}
@@ -250,6 +263,10 @@ steps:
 
       {{do expire alertmanager-1}}.
     takeaway: Any Alertmanager can change a silence. The newest change wins.
+    browser:
+      at: alertmanager-1
+      page: "#/silences"
+      text: "Or expire it in a browser."
     kind: do
     production: >-
       amtool --alertmanager.url=http://alertmanager-1:9093 silence expire $(amtool --alertmanager.url=http://alertmanager-1:9093 silence query -q alertname=InstanceDown)
@@ -312,6 +329,10 @@ steps:
 
       {{do play verify}}: this time only alertmanager-2 receives `InstanceDown`. Watch the webhook.
     takeaway: A silence that ends on one Alertmanager ends on its peers, too.
+    browser:
+      at: webhook
+      text: "If you expired the silence in a browser, the lab sends the test alert for you."
+      play: true
     kind: do
     production: >-
       diff <(curl -fsS http://alertmanager-1:9093/api/v2/silences) <(curl -fsS http://alertmanager-2:9093/api/v2/silences)

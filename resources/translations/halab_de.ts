@@ -792,6 +792,13 @@
     </message>
 </context>
 <context>
+    <name>ClassDraft</name>
+    <message>
+        <source>Students: %1. Phones: %2. Votes: %3.</source>
+        <translation>Studierende: %1. Telefone: %2. Stimmen: %3.</translation>
+    </message>
+</context>
+<context>
     <name>ClassLabPackage</name>
     <message>
         <source>It needs real sockets or programs, and a browser has neither. To send it, add “simulated” to its runtimes.</source>
@@ -800,10 +807,6 @@
     <message>
         <source>Its compressed files have %1 KiB. A class sends at most %2 KiB.</source>
         <translation>Seine Dateien sind komprimiert %1 KiB groß. Eine Klasse sendet höchstens %2 KiB.</translation>
-    </message>
-    <message>
-        <source>It holds what looks like a secret: %1. Every student could read it, and it travels unencrypted.</source>
-        <translation>Es enthält etwas, das wie ein Geheimnis aussieht: %1. Alle Studierenden könnten es lesen, und es wird unverschlüsselt übertragen.</translation>
     </message>
 </context>
 <context>
@@ -870,6 +873,14 @@
     <message>
         <source>%1: %2 of %3 students</source>
         <translation>%1: %2 von %3 Studierenden</translation>
+    </message>
+    <message>
+        <source>Votes</source>
+        <translation>Stimmen</translation>
+    </message>
+    <message>
+        <source>Phones that have voted: %1</source>
+        <translation>Telefone, die abgestimmt haben: %1</translation>
     </message>
 </context>
 <context>
@@ -8931,10 +8942,6 @@
         <translation>%1 kann nicht feuern, weil kein Scrape-Job die abgefragten Zeitreihen speichert.</translation>
     </message>
     <message>
-        <source>Compare the selector with job_name and metric_relabel_configs in scrape_configs.</source>
-        <translation>Vergleiche den Selektor mit job_name und metric_relabel_configs in scrape_configs.</translation>
-    </message>
-    <message>
         <source>A NetworkPolicy blocks the alerts from %1 to %2.</source>
         <translation>Eine NetworkPolicy blockiert die Alarme von %1 an %2.</translation>
     </message>
@@ -10396,6 +10403,14 @@
     <message>
         <source>%1 already exists, and is not an earlier output of this kind. Choose another name, or delete it first.</source>
         <translation>%1 gibt es schon, und es ist keine frühere Ausgabe dieser Art. Wähle einen anderen Namen oder lösche die Datei zuerst.</translation>
+    </message>
+    <message>
+        <source>An interrupted write cannot be taken back: %1. To keep the files as they are, delete %2 in their folder.</source>
+        <translation>Ein unterbrochener Schreibvorgang lässt sich nicht zurücknehmen: %1. Um die Dateien so zu behalten, wie sie sind, lösche %2 in ihrem Ordner.</translation>
+    </message>
+    <message>
+        <source>An interrupted write is taken back, except in the files that were edited since. Compare them with their earlier versions, and then try again: %1</source>
+        <translation>Ein unterbrochener Schreibvorgang ist zurückgenommen, außer in den seither bearbeiteten Dateien. Vergleiche sie mit ihren früheren Fassungen und versuche es dann erneut: %1</translation>
     </message>
     <message>
         <source>%1 is an input, so the output cannot replace it. Choose another name.</source>
@@ -12233,10 +12248,6 @@ hochverfügbar</translation>
         <translation>%1 bekäme die Kopie eines Geheimnisses. Verschiebe es zuerst in eine Variable oder Datei.</translation>
     </message>
     <message>
-        <source>The patch shows a secret in %1. Do not share it.</source>
-        <translation>Der Patch zeigt ein Geheimnis in %1. Gib ihn nicht weiter.</translation>
-    </message>
-    <message>
         <source>The pair would not work: %1</source>
         <translation>Das Paar würde nicht funktionieren: %1</translation>
     </message>
@@ -13565,16 +13576,8 @@ hochverfügbar</translation>
         <translation>Ein anderes Deployment hier bekommt dagegen einen Patch: %1</translation>
     </message>
     <message>
-        <source>The patch removed “%1” here, and HA Lab cannot put it back. Give this entry the form that the patch left, and try again.</source>
-        <translation>Der Patch hat hier „%1“ entfernt, und HA Lab kann es nicht wieder einfügen. Bring diesen Eintrag in die Form, die der Patch hinterlassen hat, und versuch es noch einmal.</translation>
-    </message>
-    <message>
         <source>The patch replaced a secret here, and the record has no copy of it. Take this file from your backup, remove its lines from the record, and try again.</source>
         <translation>Der Patch hat hier ein Geheimnis ersetzt, und das Änderungsprotokoll hat keine Kopie davon. Hol diese Datei aus deiner Sicherung, entferne ihre Zeilen aus dem Protokoll und versuch es noch einmal.</translation>
-    </message>
-    <message>
-        <source>HA Lab cannot tell whether the patch changed this entry or that in line %1. Remove one of them for now, and try again.</source>
-        <translation>HA Lab kann nicht erkennen, ob der Patch diesen Eintrag oder den in Zeile %1 geändert hat. Entferne vorerst einen davon und versuch es noch einmal.</translation>
     </message>
     <message>
         <source>%1 is a server that the undo removes. Remove it here, and try again.</source>
@@ -13591,10 +13594,6 @@ hochverfügbar</translation>
     <message>
         <source>The undo would leave an error. Change this first, and try again: %1</source>
         <translation>Die Rücknahme würde einen Fehler hinterlassen. Ändere zuerst dies und versuch es noch einmal: %1</translation>
-    </message>
-    <message>
-        <source>This is not a record of format 1. Use the release of HA Lab that wrote it.</source>
-        <translation>Das ist kein Änderungsprotokoll im Format 1. Nimm die Version von HA Lab, die es geschrieben hat.</translation>
     </message>
     <message>
         <source>The record is damaged or too long. Restore it from version control.</source>
@@ -13633,20 +13632,12 @@ hochverfügbar</translation>
         <translation>Deine Änderungen an dem, was das Paar hinzugefügt hat, werden verworfen: %1. --apply sichert sie.</translation>
     </message>
     <message>
-        <source>A change of the pair was edited or moved, and may stay. Look at %1.</source>
-        <translation>Eine Änderung des Paars wurde bearbeitet oder verschoben und bleibt vielleicht bestehen. Sieh dir %1 an.</translation>
-    </message>
-    <message>
         <source>The patch takes back the recorded changes. They added no server, so all servers stay.</source>
         <translation>Der Patch nimmt die protokollierten Änderungen zurück. Sie haben keinen Server hinzugefügt, also bleiben alle Server.</translation>
     </message>
     <message>
         <source>The patch takes the pair back. The data of the second servers stays.</source>
         <translation>Der Patch nimmt das Paar zurück. Die Daten der zweiten Server bleiben.</translation>
-    </message>
-    <message>
-        <source>The patch shows a secret. Do not share it.</source>
-        <translation>Der Patch zeigt ein Geheimnis. Gib ihn nicht weiter.</translation>
     </message>
     <message>
         <source>A step replaces the containers of other services. They lose all data outside their volumes, and their start commands run again: %1.</source>
@@ -14099,10 +14090,6 @@ hochverfügbar</translation>
         <translation>Die Startverzögerung muss dauern, bis Prometheus seine Alarme erneut gesendet hat. Älteren Releases von Alertmanager fehlt das Flag. `halab drill` probiert diese Ausfälle mit deinen eigenen Dateien.</translation>
     </message>
     <message>
-        <source>%1 is damaged, or is not the archive halab-VERSION-web.tar.gz of a release.</source>
-        <translation>%1 ist beschädigt oder nicht das Archiv halab-VERSION-web.tar.gz eines Releases.</translation>
-    </message>
-    <message>
         <source>You are in. The questions will appear here.</source>
         <translation>Du bist dabei. Die Fragen erscheinen hier.</translation>
     </message>
@@ -14302,6 +14289,122 @@ hochverfügbar</translation>
     <message>
         <source>firing, after %1</source>
         <translation>firing, nach %1</translation>
+    </message>
+    <message>
+        <source>%1 has a dynamic user, who cannot own a private file with the URL.</source>
+        <translation>%1 hat einen dynamischen Benutzer, dem keine private Datei mit der URL gehören kann.</translation>
+    </message>
+    <message>
+        <source>The URL is a secret, and Alertmanager reads it from a file only since release 0.26.</source>
+        <translation>Die URL ist ein Geheimnis, und Alertmanager liest sie erst ab Version 0.26 aus einer Datei.</translation>
+    </message>
+    <message>
+        <source>Go on only if this shows release 0.26 or later. An older Alertmanager cannot read the heartbeat&apos;s URL from a file, and would not start.</source>
+        <translation>Mach nur weiter, wenn dies Version 0.26 oder neuer zeigt. Ein älterer Alertmanager kann die URL des Heartbeats nicht aus einer Datei lesen und würde nicht starten.</translation>
+    </message>
+    <message>
+        <source>Store the heartbeat&apos;s URL, which is in no file that you commit. If the first command waits, type the URL.</source>
+        <translation>Hinterlege die URL des Heartbeats. Sie steht in keiner Datei, die du committest. Wenn der erste Befehl wartet, gib die URL ein.</translation>
+    </message>
+    <message>
+        <source>%1 cannot be made a private folder.</source>
+        <translation>%1 lässt sich nicht zu einem privaten Ordner machen.</translation>
+    </message>
+    <message>
+        <source>The cluster starts again. You lose the changes that you have not saved.</source>
+        <translation>Der Cluster startet neu. Deine ungespeicherten Änderungen gehen verloren.</translation>
+    </message>
+    <message>
+        <source>Your unsaved changes are kept in a draft. `halab run %1` offers them again.</source>
+        <translation>Deine ungespeicherten Änderungen bleiben in einem Entwurf erhalten. `halab run %1` bietet sie wieder an.</translation>
+    </message>
+    <message>
+        <source>HA Lab could not save your progress. %1</source>
+        <translation>HA Lab konnte deinen Fortschritt nicht speichern. %1</translation>
+    </message>
+    <message>
+        <source>%1 cannot be written.</source>
+        <translation>%1 lässt sich nicht schreiben.</translation>
+    </message>
+    <message>
+        <source>This cluster has unsaved changes from %1. `draft restore` continues with them, and `draft discard` deletes them.</source>
+        <translation>Dieser Cluster hat ungespeicherte Änderungen vom %1. `draft restore` macht mit ihnen weiter, und `draft discard` löscht sie.</translation>
+    </message>
+    <message>
+        <source>HA Lab could not write a draft, so save your cluster yourself. %1</source>
+        <translation>HA Lab konnte keinen Entwurf schreiben. Speichere deinen Cluster daher selbst. %1</translation>
+    </message>
+    <message>
+        <source>Another window or terminal has taken over this draft.</source>
+        <translation>Ein anderes Fenster oder Terminal hat diesen Entwurf übernommen.</translation>
+    </message>
+    <message>
+        <source>%1 is damaged, or is not the archive halab-VERSION-web.zip of a release.</source>
+        <translation>%1 ist beschädigt oder nicht das Archiv halab-VERSION-web.zip eines Releases.</translation>
+    </message>
+    <message>
+        <source>This is not a record of format 1 or 2. Use the release of HA Lab that wrote it.</source>
+        <translation>Das ist kein Änderungsprotokoll im Format 1 oder 2. Nimm die Version von HA Lab, die es geschrieben hat.</translation>
+    </message>
+    <message>
+        <source>A change of the pair was edited or moved, so take it back by hand. Look at %1.</source>
+        <translation>Eine Änderung des Paars wurde bearbeitet oder verschoben. Nimm sie von Hand zurück. Sieh dir %1 an.</translation>
+    </message>
+    <message>
+        <source>Enter a number.</source>
+        <translation>Gib eine Zahl ein.</translation>
+    </message>
+    <message>
+        <source>Enter a whole number from %1 to %2.</source>
+        <translation>Gib eine ganze Zahl von %1 bis %2 ein.</translation>
+    </message>
+    <message>
+        <source>Enter a number from %1 to %2.</source>
+        <translation>Gib eine Zahl von %1 bis %2 ein.</translation>
+    </message>
+    <message>
+        <source>Your last vote came after the close, and does not count.</source>
+        <translation>Deine letzte Stimme kam nach dem Ende der Abstimmung und zählt nicht.</translation>
+    </message>
+    <message>
+        <source>This number does not count yet. Your vote is still %1.</source>
+        <translation>Diese Zahl zählt noch nicht. Deine Stimme ist weiterhin %1.</translation>
+    </message>
+    <message>
+        <source>The talk has ended. Thank you for taking part.</source>
+        <translation>Der Vortrag ist zu Ende. Danke fürs Mitmachen.</translation>
+    </message>
+    <message>
+        <source>The right answer</source>
+        <translation>Die richtige Antwort</translation>
+    </message>
+    <message>
+        <source>Your vote</source>
+        <translation>Deine Stimme</translation>
+    </message>
+    <message>
+        <source>You did not vote.</source>
+        <translation>Du hast nicht abgestimmt.</translation>
+    </message>
+    <message>
+        <source>The time adds up from these parts: %1.</source>
+        <translation>Die Zeit setzt sich aus diesen Teilen zusammen: %1.</translation>
+    </message>
+    <message>
+        <source>%1 cannot fire, because no job asks %2 for a probe at /probe. Only a probe has %3.</source>
+        <translation>%1 kann nicht feuern, weil kein Job bei %2 unter /probe eine Prüfung anfordert. Nur eine Prüfung liefert %3.</translation>
+    </message>
+    <message>
+        <source>%1 cannot fire, because no job that it selects scrapes %2, which has %3.</source>
+        <translation>%1 kann nicht feuern, weil kein ausgewählter Job %2 abfragt. Von dort kommt %3.</translation>
+    </message>
+    <message>
+        <source>Healthy targets that no failure reaches and no rule counts are not scraped.</source>
+        <translation>Gesunde Targets, die kein Ausfall trifft und keine Regel zählt, werden nicht abgefragt.</translation>
+    </message>
+    <message>
+        <source>Compare the selector with job_name and metric_relabel_configs in scrape_configs, or add the missing job.</source>
+        <translation>Vergleiche den Selektor mit job_name und metric_relabel_configs in scrape_configs, oder ergänze den fehlenden Job.</translation>
     </message>
 </context>
 <context>
@@ -15208,8 +15311,8 @@ hochverfügbar</translation>
         <translation>Diese Installation hat keine Web-App.</translation>
     </message>
     <message>
-        <source>The quickest way to get it is halab-VERSION-web.tar.gz, from Releases on the site where you got HA Lab. In the source folder, the command web/build.sh builds it. That takes about an hour on two cores, and needs root except on Debian 13.</source>
-        <translation>Am schnellsten geht es mit halab-VERSION-web.tar.gz, zu finden unter Releases auf der Website, von der du HA Lab hast. Im Quellordner baut der Befehl web/build.sh sie. Das dauert auf zwei Kernen etwa eine Stunde und braucht root, außer unter Debian 13.</translation>
+        <source>The quickest way to get it is halab-VERSION-web.zip, from Releases on the site where you got HA Lab. In the source folder, the command web/build.sh builds it. That takes about an hour on two cores, and needs root except on Debian 13.</source>
+        <translation>Am schnellsten geht es mit halab-VERSION-web.zip, zu finden unter Releases auf der Website, von der du HA Lab hast. Im Quellordner baut der Befehl web/build.sh sie. Das dauert auf zwei Kernen etwa eine Stunde und braucht root, außer unter Debian 13.</translation>
     </message>
 </context>
 <context>
@@ -15695,25 +15798,6 @@ HA Lab hat keine Schrift, die sie drucken kann. Ein Bericht als Webseite behält
     </message>
 </context>
 <context>
-    <name>RunDivergence</name>
-    <message>
-        <source>“%1” and “%2” are the same so far.</source>
-        <translation>„%1“ und „%2“ sind bisher gleich.</translation>
-    </message>
-    <message>
-        <source>“%1” and “%2” are the same until %3.</source>
-        <translation>„%1“ und „%2“ sind bis %3 gleich.</translation>
-    </message>
-    <message>
-        <source>After that, the same events happen at different times.</source>
-        <translation>Danach passieren dieselben Ereignisse zu anderen Zeiten.</translation>
-    </message>
-    <message>
-        <source>Then this happens only in “%1”: %2.</source>
-        <translation>Danach passiert nur in „%1“: %2.</translation>
-    </message>
-</context>
-<context>
     <name>RunReportHtmlWriter</name>
     <message>
         <source>Summary</source>
@@ -16140,10 +16224,6 @@ HA Lab hat keine Schrift, die sie drucken kann. Ein Bericht als Webseite behält
         <translation>konnte die Übung nicht laden</translation>
     </message>
     <message>
-        <source>older HA Lab, cannot receive it</source>
-        <translation>älteres HA Lab, empfängt sie nicht</translation>
-    </message>
-    <message>
         <source>has not agreed to open it</source>
         <translation>hat dem Öffnen nicht zugestimmt</translation>
     </message>
@@ -16154,10 +16234,6 @@ HA Lab hat keine Schrift, die sie drucken kann. Ein Bericht als Webseite behält
     <message>
         <source>no reason is known</source>
         <translation>Grund unbekannt</translation>
-    </message>
-    <message>
-        <source>older HA Lab, may not have it</source>
-        <translation>älteres HA Lab, hat sie vielleicht nicht</translation>
     </message>
     <message>
         <source>now: %1</source>
@@ -16912,10 +16988,6 @@ HA Lab hat keine Schrift, die sie drucken kann. Ein Bericht als Webseite behält
         <translation>Der Kurs hat %1 Übungen und %2 Challenges. Du hast %3 davon geschafft.</translation>
     </message>
     <message>
-        <source>&lt;table cellspacing=6&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Tab, Shift+Tab&lt;/b&gt;&lt;/td&gt;&lt;td&gt;next or previous control&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;F1, Shift+F1&lt;/b&gt;&lt;/td&gt;&lt;td&gt;say where you are; show this list&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;F6, Shift+F6&lt;/b&gt;&lt;/td&gt;&lt;td&gt;next or previous pane&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;F7&lt;/b&gt;&lt;/td&gt;&lt;td&gt;in an exercise: show or hide the details&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Arrows&lt;/b&gt;&lt;/td&gt;&lt;td&gt;in the picture: select a node; in tabs: change the page&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;M&lt;/b&gt; or the menu key&lt;/td&gt;&lt;td&gt;actions for the node: stop, kill, pause, start&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;L, G&lt;/b&gt;&lt;/td&gt;&lt;td&gt;in the picture: select the node&apos;s next link; the next machine or zone&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;+ − 0&lt;/b&gt;&lt;/td&gt;&lt;td&gt;in the picture: zoom in, zoom out, fit&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Delete&lt;/b&gt;&lt;/td&gt;&lt;td&gt;stop the node; in your own cluster: remove the node or link&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Esc&lt;/b&gt;&lt;/td&gt;&lt;td&gt;in the picture: deselect the node&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+L&lt;/b&gt;&lt;/td&gt;&lt;td&gt;picture or table&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+1 to 5&lt;/b&gt;&lt;/td&gt;&lt;td&gt;picture, node, sequence, events, runs&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Shift+E&lt;/b&gt;&lt;/td&gt;&lt;td&gt;query a Prometheus&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl and + − 0&lt;/b&gt;&lt;/td&gt;&lt;td&gt;larger, smaller, normal text&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;F9&lt;/b&gt; or Ctrl+E&lt;/td&gt;&lt;td&gt;solve this step&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Space&lt;/b&gt;&lt;/td&gt;&lt;td&gt;pause or continue&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Alt+End&lt;/b&gt;&lt;/td&gt;&lt;td&gt;return from the past to live&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+G&lt;/b&gt;&lt;/td&gt;&lt;td&gt;in the past of a simulated lab: continue from here&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+.&lt;/b&gt;&lt;/td&gt;&lt;td&gt;run to the next event and pause there&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Shift+N, D, K&lt;/b&gt;&lt;/td&gt;&lt;td&gt;run until a notification is sent, an Alertmanager decides, or a check passes or fails&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Shift+A&lt;/b&gt;&lt;/td&gt;&lt;td&gt;replay the last packet slowly&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+R&lt;/b&gt;&lt;/td&gt;&lt;td&gt;start over&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+F&lt;/b&gt;&lt;/td&gt;&lt;td&gt;search the exercises; in a lab: filter the events&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Alt+Left, Alt+Right&lt;/b&gt;&lt;/td&gt;&lt;td&gt;go back; open the next exercise&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+N, Ctrl+O&lt;/b&gt;&lt;/td&gt;&lt;td&gt;your own cluster: build one; open its files&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Insert, F8, Ctrl+Shift+F&lt;/b&gt;&lt;/td&gt;&lt;td&gt;in your own cluster: add a node, go to the next finding, fire an alert&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;C, F2, Ctrl+C, Ctrl+V, Ctrl+Z&lt;/b&gt;&lt;/td&gt;&lt;td&gt;in your own cluster: add a link, rename, copy, paste a replica, undo&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;X, Ctrl+A&lt;/b&gt;&lt;/td&gt;&lt;td&gt;in your own cluster: select another card, select all cards&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+S&lt;/b&gt;&lt;/td&gt;&lt;td&gt;save your own cluster as a lab folder&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;F5&lt;/b&gt;&lt;/td&gt;&lt;td&gt;present the lab on a projector; Space or a clicker continues, N shows the notes&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+T&lt;/b&gt;&lt;/td&gt;&lt;td&gt;light or dark&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+D&lt;/b&gt;&lt;/td&gt;&lt;td&gt;drill the cluster: try each failure&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Shift+S&lt;/b&gt;&lt;/td&gt;&lt;td&gt;export the lab for real servers&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Alt+S, Ctrl+Alt+O&lt;/b&gt;&lt;/td&gt;&lt;td&gt;save a recording of the run; open a recording&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Alt+R&lt;/b&gt;&lt;/td&gt;&lt;td&gt;save a report of the run&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Shift+O&lt;/b&gt;&lt;/td&gt;&lt;td&gt;open a folder with configuration files or a lab&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Shift+W&lt;/b&gt;&lt;/td&gt;&lt;td&gt;explain why notifications were sent or not&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Shift+L&lt;/b&gt;&lt;/td&gt;&lt;td&gt;explain notifications from the logs of your own Alertmanagers&lt;/td&gt;&lt;/tr&gt;&lt;/table&gt;</source>
-        <translation>&lt;table cellspacing=6&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Tab, Umschalt+Tab&lt;/b&gt;&lt;/td&gt;&lt;td&gt;nächstes oder voriges Element&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;F1, Umschalt+F1&lt;/b&gt;&lt;/td&gt;&lt;td&gt;sagen, wo du bist; diese Liste zeigen&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;F6, Umschalt+F6&lt;/b&gt;&lt;/td&gt;&lt;td&gt;nächster oder voriger Bereich&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;F7&lt;/b&gt;&lt;/td&gt;&lt;td&gt;in einer Übung: Details ein- oder ausblenden&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Pfeile&lt;/b&gt;&lt;/td&gt;&lt;td&gt;im Bild: Knoten wählen; in Reitern: Seite wechseln&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;M&lt;/b&gt; oder die Menütaste&lt;/td&gt;&lt;td&gt;Aktionen für den Knoten: stoppen, abschießen, anhalten, starten&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;L, G&lt;/b&gt;&lt;/td&gt;&lt;td&gt;im Bild: die nächste Verbindung des Knotens wählen; die nächste Maschine oder Zone&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;+ − 0&lt;/b&gt;&lt;/td&gt;&lt;td&gt;im Bild: vergrößern, verkleinern, einpassen&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Entf&lt;/b&gt;&lt;/td&gt;&lt;td&gt;den Knoten stoppen; im eigenen Cluster: Knoten oder Verbindung entfernen&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Esc&lt;/b&gt;&lt;/td&gt;&lt;td&gt;im Bild: die Auswahl des Knotens aufheben&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Strg+L&lt;/b&gt;&lt;/td&gt;&lt;td&gt;Bild oder Tabelle&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Strg+1 bis 5&lt;/b&gt;&lt;/td&gt;&lt;td&gt;Bild, Knoten, Ablauf, Ereignisse, Läufe&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Strg+Umschalt+E&lt;/b&gt;&lt;/td&gt;&lt;td&gt;einen Prometheus abfragen&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Strg und + − 0&lt;/b&gt;&lt;/td&gt;&lt;td&gt;größerer, kleinerer, normaler Text&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;F9&lt;/b&gt; oder Strg+E&lt;/td&gt;&lt;td&gt;diesen Schritt lösen&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Strg+Leertaste&lt;/b&gt;&lt;/td&gt;&lt;td&gt;anhalten oder fortsetzen&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Alt+Ende&lt;/b&gt;&lt;/td&gt;&lt;td&gt;aus der Vergangenheit zurück zu live&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Strg+G&lt;/b&gt;&lt;/td&gt;&lt;td&gt;in der Vergangenheit eines simulierten Labs: von hier weitermachen&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Strg+.&lt;/b&gt;&lt;/td&gt;&lt;td&gt;bis zum nächsten Ereignis laufen und dort anhalten&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Strg+Umschalt+N, D, K&lt;/b&gt;&lt;/td&gt;&lt;td&gt;laufen, bis eine Benachrichtigung gesendet wird, ein Alertmanager entscheidet oder eine Prüfung feststeht&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Strg+Umschalt+A&lt;/b&gt;&lt;/td&gt;&lt;td&gt;das letzte Paket noch einmal langsam zeigen&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Strg+R&lt;/b&gt;&lt;/td&gt;&lt;td&gt;von vorn beginnen&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Strg+F&lt;/b&gt;&lt;/td&gt;&lt;td&gt;die Übungen durchsuchen; in einem Lab: die Ereignisse filtern&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Alt+Links, Alt+Rechts&lt;/b&gt;&lt;/td&gt;&lt;td&gt;zurück; die nächste Übung öffnen&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Strg+N, Strg+O&lt;/b&gt;&lt;/td&gt;&lt;td&gt;eigener Cluster: einen bauen; seine Dateien öffnen&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Einfg, F8, Strg+Umschalt+F&lt;/b&gt;&lt;/td&gt;&lt;td&gt;im eigenen Cluster: Knoten hinzufügen, zum nächsten Befund, Alarm auslösen&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;C, F2, Strg+C, Strg+V, Strg+Z&lt;/b&gt;&lt;/td&gt;&lt;td&gt;im eigenen Cluster: Verbindung hinzufügen, umbenennen, kopieren, Replikat einfügen, rückgängig&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;X, Strg+A&lt;/b&gt;&lt;/td&gt;&lt;td&gt;im eigenen Cluster: eine weitere Karte auswählen, alle Karten auswählen&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Strg+S&lt;/b&gt;&lt;/td&gt;&lt;td&gt;den eigenen Cluster als Lab-Ordner speichern&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;F5&lt;/b&gt;&lt;/td&gt;&lt;td&gt;das Lab auf einem Projektor zeigen; Leertaste oder Presenter macht weiter, N zeigt die Notizen&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Strg+T&lt;/b&gt;&lt;/td&gt;&lt;td&gt;hell oder dunkel&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Strg+D&lt;/b&gt;&lt;/td&gt;&lt;td&gt;Ausfalltest des Clusters: jeden Ausfall durchspielen&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Strg+Umschalt+S&lt;/b&gt;&lt;/td&gt;&lt;td&gt;das Lab für echte Server exportieren&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Strg+Alt+S, Strg+Alt+O&lt;/b&gt;&lt;/td&gt;&lt;td&gt;eine Aufzeichnung des Laufs speichern; eine Aufzeichnung öffnen&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Strg+Alt+R&lt;/b&gt;&lt;/td&gt;&lt;td&gt;einen Bericht über den Lauf speichern&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Strg+Umschalt+O&lt;/b&gt;&lt;/td&gt;&lt;td&gt;einen Ordner mit Konfigurationsdateien oder einem Lab öffnen&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Strg+Umschalt+W&lt;/b&gt;&lt;/td&gt;&lt;td&gt;erklären, warum Benachrichtigungen kamen oder ausblieben&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Strg+Umschalt+L&lt;/b&gt;&lt;/td&gt;&lt;td&gt;Benachrichtigungen aus den Logs deiner eigenen Alertmanager erklären&lt;/td&gt;&lt;/tr&gt;&lt;/table&gt;</translation>
-    </message>
-    <message>
         <source>Answer the questions, save the files, and follow the overview.</source>
         <translation>Beantworte die Fragen, speichere die Dateien und folge der Übersicht.</translation>
     </message>
@@ -16926,6 +16998,10 @@ HA Lab hat keine Schrift, die sie drucken kann. Ein Bericht als Webseite behält
     <message>
         <source>&lt;p&gt;&lt;b&gt;HA Lab %1&lt;/b&gt;&lt;/p&gt;&lt;p&gt;Learn how Prometheus and Alertmanager stay available, by stopping them.&lt;/p&gt;&lt;p&gt;The servers of a lab are HA Lab&apos;s own implementations. They use the real protocols.&lt;/p&gt;&lt;p&gt;HA Lab is free software under the GNU GPL, version 3 or later. It comes with no warranty.&lt;/p&gt;</source>
         <translation>&lt;p&gt;&lt;b&gt;HA Lab %1&lt;/b&gt;&lt;/p&gt;&lt;p&gt;Lerne, wie Prometheus und Alertmanager verfügbar bleiben, indem du sie stoppst.&lt;/p&gt;&lt;p&gt;Die Server eines Labs sind eigene Implementierungen von HA Lab. Sie verwenden die echten Protokolle.&lt;/p&gt;&lt;p&gt;HA Lab ist freie Software unter der GNU GPL, Version 3 oder später. Es gibt keine Gewährleistung.&lt;/p&gt;</translation>
+    </message>
+    <message>
+        <source>&lt;table cellspacing=6&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Tab, Shift+Tab&lt;/b&gt;&lt;/td&gt;&lt;td&gt;next or previous control&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;F1, Shift+F1&lt;/b&gt;&lt;/td&gt;&lt;td&gt;say where you are; show this list&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;F6, Shift+F6&lt;/b&gt;&lt;/td&gt;&lt;td&gt;next or previous pane&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;F7&lt;/b&gt;&lt;/td&gt;&lt;td&gt;in an exercise: show or hide the details&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Arrows&lt;/b&gt;&lt;/td&gt;&lt;td&gt;in the picture: select a node; in tabs: change the page&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;M&lt;/b&gt; or the menu key&lt;/td&gt;&lt;td&gt;actions for the node: stop, kill, pause, start&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;L, G&lt;/b&gt;&lt;/td&gt;&lt;td&gt;in the picture: select the node&apos;s next link; the next machine or zone&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;+ − 0&lt;/b&gt;&lt;/td&gt;&lt;td&gt;in the picture: zoom in, zoom out, fit&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Delete&lt;/b&gt;&lt;/td&gt;&lt;td&gt;stop the node; in your own cluster: remove the node or link&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Esc&lt;/b&gt;&lt;/td&gt;&lt;td&gt;in the picture: deselect the node&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+L&lt;/b&gt;&lt;/td&gt;&lt;td&gt;picture or table&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+1 to 4&lt;/b&gt;&lt;/td&gt;&lt;td&gt;picture, node, sequence, events&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Shift+E&lt;/b&gt;&lt;/td&gt;&lt;td&gt;query a Prometheus&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl and + − 0&lt;/b&gt;&lt;/td&gt;&lt;td&gt;larger, smaller, normal text&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;F9&lt;/b&gt; or Ctrl+E&lt;/td&gt;&lt;td&gt;solve this step&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Space&lt;/b&gt;&lt;/td&gt;&lt;td&gt;pause or continue&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Alt+End&lt;/b&gt;&lt;/td&gt;&lt;td&gt;return from the past to live&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+G&lt;/b&gt;&lt;/td&gt;&lt;td&gt;in the past of a simulated lab: continue from here&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+.&lt;/b&gt;&lt;/td&gt;&lt;td&gt;run to the next event and pause there&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Shift+N, D, K&lt;/b&gt;&lt;/td&gt;&lt;td&gt;run until a notification is sent, an Alertmanager decides, or a check passes or fails&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Shift+A&lt;/b&gt;&lt;/td&gt;&lt;td&gt;replay the last packet slowly&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+R&lt;/b&gt;&lt;/td&gt;&lt;td&gt;start over&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+F&lt;/b&gt;&lt;/td&gt;&lt;td&gt;search the exercises; in a lab: filter the events&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Alt+Left, Alt+Right&lt;/b&gt;&lt;/td&gt;&lt;td&gt;go back; open the next exercise&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+N, Ctrl+O&lt;/b&gt;&lt;/td&gt;&lt;td&gt;your own cluster: build one; open its files&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Insert, F8, Ctrl+Shift+F&lt;/b&gt;&lt;/td&gt;&lt;td&gt;in your own cluster: add a node, go to the next finding, fire an alert&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;C, F2, Ctrl+C, Ctrl+V, Ctrl+Z&lt;/b&gt;&lt;/td&gt;&lt;td&gt;in your own cluster: add a link, rename, copy, paste a replica, undo&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;X, Ctrl+A&lt;/b&gt;&lt;/td&gt;&lt;td&gt;in your own cluster: select another card, select all cards&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+S&lt;/b&gt;&lt;/td&gt;&lt;td&gt;save your own cluster as a lab folder&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;F5&lt;/b&gt;&lt;/td&gt;&lt;td&gt;present the lab on a projector; Space or a clicker continues, N shows the notes&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+T&lt;/b&gt;&lt;/td&gt;&lt;td&gt;light or dark&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+D&lt;/b&gt;&lt;/td&gt;&lt;td&gt;drill the cluster: try each failure&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Shift+S&lt;/b&gt;&lt;/td&gt;&lt;td&gt;export the lab for real servers&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Alt+S, Ctrl+Alt+O&lt;/b&gt;&lt;/td&gt;&lt;td&gt;save a recording of the run; open a recording&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Alt+R&lt;/b&gt;&lt;/td&gt;&lt;td&gt;save a report of the run&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Shift+O&lt;/b&gt;&lt;/td&gt;&lt;td&gt;open a folder with configuration files or a lab&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Shift+W&lt;/b&gt;&lt;/td&gt;&lt;td&gt;explain why notifications were sent or not&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Shift+L&lt;/b&gt;&lt;/td&gt;&lt;td&gt;explain notifications from the logs of your own Alertmanagers&lt;/td&gt;&lt;/tr&gt;&lt;/table&gt;</source>
+        <translation>&lt;table cellspacing=6&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Tab, Umschalt+Tab&lt;/b&gt;&lt;/td&gt;&lt;td&gt;nächstes oder voriges Element&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;F1, Umschalt+F1&lt;/b&gt;&lt;/td&gt;&lt;td&gt;sagen, wo du bist; diese Liste zeigen&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;F6, Umschalt+F6&lt;/b&gt;&lt;/td&gt;&lt;td&gt;nächster oder voriger Bereich&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;F7&lt;/b&gt;&lt;/td&gt;&lt;td&gt;in einer Übung: Details ein- oder ausblenden&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Pfeile&lt;/b&gt;&lt;/td&gt;&lt;td&gt;im Bild: Knoten wählen; in Reitern: Seite wechseln&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;M&lt;/b&gt; oder die Menütaste&lt;/td&gt;&lt;td&gt;Aktionen für den Knoten: stoppen, abschießen, anhalten, starten&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;L, G&lt;/b&gt;&lt;/td&gt;&lt;td&gt;im Bild: die nächste Verbindung des Knotens wählen; die nächste Maschine oder Zone&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;+ − 0&lt;/b&gt;&lt;/td&gt;&lt;td&gt;im Bild: vergrößern, verkleinern, einpassen&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Entf&lt;/b&gt;&lt;/td&gt;&lt;td&gt;den Knoten stoppen; im eigenen Cluster: Knoten oder Verbindung entfernen&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Esc&lt;/b&gt;&lt;/td&gt;&lt;td&gt;im Bild: die Auswahl des Knotens aufheben&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Strg+L&lt;/b&gt;&lt;/td&gt;&lt;td&gt;Bild oder Tabelle&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Strg+1 bis 4&lt;/b&gt;&lt;/td&gt;&lt;td&gt;Bild, Knoten, Ablauf, Ereignisse&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Strg+Umschalt+E&lt;/b&gt;&lt;/td&gt;&lt;td&gt;einen Prometheus abfragen&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Strg und + − 0&lt;/b&gt;&lt;/td&gt;&lt;td&gt;größerer, kleinerer, normaler Text&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;F9&lt;/b&gt; oder Strg+E&lt;/td&gt;&lt;td&gt;diesen Schritt lösen&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Strg+Leertaste&lt;/b&gt;&lt;/td&gt;&lt;td&gt;anhalten oder fortsetzen&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Alt+Ende&lt;/b&gt;&lt;/td&gt;&lt;td&gt;aus der Vergangenheit zurück zu live&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Strg+G&lt;/b&gt;&lt;/td&gt;&lt;td&gt;in der Vergangenheit eines simulierten Labs: von hier weitermachen&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Strg+.&lt;/b&gt;&lt;/td&gt;&lt;td&gt;bis zum nächsten Ereignis laufen und dort anhalten&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Strg+Umschalt+N, D, K&lt;/b&gt;&lt;/td&gt;&lt;td&gt;laufen, bis eine Benachrichtigung gesendet wird, ein Alertmanager entscheidet oder eine Prüfung feststeht&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Strg+Umschalt+A&lt;/b&gt;&lt;/td&gt;&lt;td&gt;das letzte Paket noch einmal langsam zeigen&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Strg+R&lt;/b&gt;&lt;/td&gt;&lt;td&gt;von vorn beginnen&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Strg+F&lt;/b&gt;&lt;/td&gt;&lt;td&gt;die Übungen durchsuchen; in einem Lab: die Ereignisse filtern&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Alt+Links, Alt+Rechts&lt;/b&gt;&lt;/td&gt;&lt;td&gt;zurück; die nächste Übung öffnen&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Strg+N, Strg+O&lt;/b&gt;&lt;/td&gt;&lt;td&gt;eigener Cluster: einen bauen; seine Dateien öffnen&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Einfg, F8, Strg+Umschalt+F&lt;/b&gt;&lt;/td&gt;&lt;td&gt;im eigenen Cluster: Knoten hinzufügen, zum nächsten Befund, Alarm auslösen&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;C, F2, Strg+C, Strg+V, Strg+Z&lt;/b&gt;&lt;/td&gt;&lt;td&gt;im eigenen Cluster: Verbindung hinzufügen, umbenennen, kopieren, Replikat einfügen, rückgängig&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;X, Strg+A&lt;/b&gt;&lt;/td&gt;&lt;td&gt;im eigenen Cluster: eine weitere Karte auswählen, alle Karten auswählen&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Strg+S&lt;/b&gt;&lt;/td&gt;&lt;td&gt;den eigenen Cluster als Lab-Ordner speichern&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;F5&lt;/b&gt;&lt;/td&gt;&lt;td&gt;das Lab auf einem Projektor zeigen; Leertaste oder Presenter macht weiter, N zeigt die Notizen&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Strg+T&lt;/b&gt;&lt;/td&gt;&lt;td&gt;hell oder dunkel&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Strg+D&lt;/b&gt;&lt;/td&gt;&lt;td&gt;Ausfalltest des Clusters: jeden Ausfall durchspielen&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Strg+Umschalt+S&lt;/b&gt;&lt;/td&gt;&lt;td&gt;das Lab für echte Server exportieren&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Strg+Alt+S, Strg+Alt+O&lt;/b&gt;&lt;/td&gt;&lt;td&gt;eine Aufzeichnung des Laufs speichern; eine Aufzeichnung öffnen&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Strg+Alt+R&lt;/b&gt;&lt;/td&gt;&lt;td&gt;einen Bericht über den Lauf speichern&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Strg+Umschalt+O&lt;/b&gt;&lt;/td&gt;&lt;td&gt;einen Ordner mit Konfigurationsdateien oder einem Lab öffnen&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Strg+Umschalt+W&lt;/b&gt;&lt;/td&gt;&lt;td&gt;erklären, warum Benachrichtigungen kamen oder ausblieben&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Strg+Umschalt+L&lt;/b&gt;&lt;/td&gt;&lt;td&gt;Benachrichtigungen aus den Logs deiner eigenen Alertmanager erklären&lt;/td&gt;&lt;/tr&gt;&lt;/table&gt;</translation>
     </message>
 </context>
 <context>
@@ -17172,48 +17248,31 @@ HA Lab hat keine Schrift, die sie drucken kann. Ein Bericht als Webseite behält
 <context>
     <name>halab::app::BranchController</name>
     <message>
-        <source>You already have %1 runs. Delete one of them first.</source>
-        <translation>Es gibt schon %1 Läufe. Lösch zuerst einen davon.</translation>
-    </message>
-    <message>
         <source>You are back at %1, and the cluster is exactly as it was. Do something else, then press “Continue”.</source>
         <translation>Du bist zurück bei %1, und der Cluster ist genau wie damals. Tu etwas anderes und klick dann auf „Weiter“.</translation>
     </message>
     <message>
-        <source>Recording</source>
-        <translation>Aufzeichnung</translation>
+        <source>Go on from %1?</source>
+        <translation>Ab %1 weitermachen?</translation>
     </message>
     <message>
-        <source>“%1” is as you left it.</source>
-        <translation>„%1“ ist so, wie du ihn verlassen hast.</translation>
+        <source>You lose everything that happened after this moment, including your own changes. To keep it, save a recording first.</source>
+        <translation>Du verlierst alles, was nach diesem Moment geschah, auch deine eigenen Änderungen. Um es zu behalten, speichere vorher eine Aufzeichnung.</translation>
     </message>
     <message>
-        <source>Try it</source>
-        <translation>Ausprobieren</translation>
+        <source>Go on from here</source>
+        <translation>Von hier weiter</translation>
+    </message>
+</context>
+<context>
+    <name>halab::app::BrowserWayCard</name>
+    <message>
+        <source>Open %1</source>
+        <translation>%1 öffnen</translation>
     </message>
     <message>
-        <source>The lab&apos;s solution</source>
-        <translation>Die Lösung des Labs</translation>
-    </message>
-    <message>
-        <source>This run no longer contains the start of that step. Start the exercise over, then try again.</source>
-        <translation>Dieser Lauf enthält den Anfang des Schritts nicht mehr. Beginn die Übung von vorn und versuch es noch einmal.</translation>
-    </message>
-    <message>
-        <source>What if: %1</source>
-        <translation>Was wäre wenn: %1</translation>
-    </message>
-    <message>
-        <source>This is what would have happened. You can compare both runs below.</source>
-        <translation>Das wäre passiert. Unten kannst du beide Läufe vergleichen.</translation>
-    </message>
-    <message>
-        <source>Try this in the simulated runtime?</source>
-        <translation>Das in der simulierten Umgebung ausprobieren?</translation>
-    </message>
-    <message>
-        <source>This run used real sockets and real time, so you cannot change its past. The lab plays the exercise again in the simulated runtime, first as it is and then with the change. You can compare both runs, and your result stays.</source>
-        <translation>Dieser Lauf benutzte echte Sockets und echte Zeit, deshalb lässt sich seine Vergangenheit nicht ändern. Das Lab spielt die Übung in der simulierten Umgebung noch einmal, erst unverändert und dann mit der Änderung. Du kannst beide Läufe vergleichen, und dein Ergebnis bleibt.</translation>
+        <source>No browser could be started. Open %1 yourself.</source>
+        <translation>Es ließ sich kein Browser starten. Öffne %1 selbst.</translation>
     </message>
 </context>
 <context>
@@ -17637,6 +17696,14 @@ Klick blendet diese Zeitreihe aus. Strg+Klick zeigt nur diese.</translation>
     <message>
         <source>Send it again…</source>
         <translation>Erneut senden…</translation>
+    </message>
+    <message>
+        <source>phones: %1</source>
+        <translation>Telefone: %1</translation>
+    </message>
+    <message>
+        <source>No student has a seat yet. Phones: %1. Votes: %2.</source>
+        <translation>Noch hat niemand einen Platz. Telefone: %1. Stimmen: %2.</translation>
     </message>
 </context>
 <context>
@@ -20258,6 +20325,10 @@ Zieh dann vom Punkt an einem Prometheus zu einem Alertmanager.</translation>
         <source>Light or dark</source>
         <translation>Hell oder dunkel</translation>
     </message>
+    <message>
+        <source>By its number…</source>
+        <translation>Nach seiner Nummer…</translation>
+    </message>
 </context>
 <context>
     <name>halab::app::IncidentBoardView</name>
@@ -20535,6 +20606,10 @@ Zieh dann vom Punkt an einem Prometheus zu einem Alertmanager.</translation>
     <message>
         <source>This challenge does not allow that.</source>
         <translation>Diese Challenge erlaubt das nicht.</translation>
+    </message>
+    <message>
+        <source>This run is too long to be replayed. Start over, then try again.</source>
+        <translation>Dieser Lauf ist zu lang, um ihn erneut abzuspielen. Beginn von vorn und versuch es noch einmal.</translation>
     </message>
 </context>
 <context>
@@ -20878,10 +20953,6 @@ Die Zeiten wählst du auf der Seite „Alle Übungen“.</translation>
     <message>
         <source>Your own cluster</source>
         <translation>Dein eigener Cluster</translation>
-    </message>
-    <message>
-        <source>Runs</source>
-        <translation>Läufe</translation>
     </message>
     <message>
         <source>You lose the points of this attempt (%1) and the changes that you made in it. Your best score stays.</source>
@@ -21447,10 +21518,6 @@ Firing: Alarme, die in Prometheus gerade firing sind.</translation>
         <translation>&amp;Ereignisse</translation>
     </message>
     <message>
-        <source>&amp;Runs of this lab</source>
-        <translation>Läu&amp;fe dieses Labs</translation>
-    </message>
-    <message>
         <source>Picture or &amp;table</source>
         <translation>Bild oder &amp;Tabelle</translation>
     </message>
@@ -21744,10 +21811,6 @@ Firing: Alarme, die in Prometheus gerade firing sind.</translation>
 <context>
     <name>halab::app::Navigation</name>
     <message>
-        <source>Forward cannot open this page again. Open it as you did before.</source>
-        <translation>„Vorwärts“ kann diese Seite nicht wieder öffnen. Öffne sie wie zuvor.</translation>
-    </message>
-    <message>
         <source>This address names a cluster or a lab that this tab does not have. Open its files again.</source>
         <translation>Diese Adresse nennt einen Cluster oder ein Lab, das dieser Tab nicht hat. Öffne seine Dateien noch einmal.</translation>
     </message>
@@ -21766,6 +21829,10 @@ Firing: Alarme, die in Prometheus gerade firing sind.</translation>
     <message>
         <source>HA Lab</source>
         <translation>HA Lab</translation>
+    </message>
+    <message>
+        <source>This tab cannot open that page again by itself. Open it as you did before.</source>
+        <translation>Dieser Tab kann jene Seite nicht von selbst wieder öffnen. Öffne sie wie zuvor.</translation>
     </message>
 </context>
 <context>
@@ -22733,6 +22800,10 @@ Firing: Alarme, die in Prometheus gerade firing sind.</translation>
         <source>First open the exercise that you want to save as slides.</source>
         <translation>Öffne zuerst die Übung, die du als Folien speichern willst.</translation>
     </message>
+    <message>
+        <source>The talk cannot be continued, because its labs are missing.</source>
+        <translation>Der Vortrag lässt sich nicht fortsetzen, weil seine Labs fehlen.</translation>
+    </message>
 </context>
 <context>
     <name>halab::app::Presenter</name>
@@ -23346,128 +23417,6 @@ Firing: Alarme, die in Prometheus gerade firing sind.</translation>
     </message>
 </context>
 <context>
-    <name>halab::app::Runs</name>
-    <message>
-        <source>First run</source>
-        <translation>Erster Lauf</translation>
-    </message>
-    <message>
-        <source>Run %1</source>
-        <translation>Lauf %1</translation>
-    </message>
-</context>
-<context>
-    <name>halab::app::RunsPage</name>
-    <message>
-        <source>%1 firing, %2 resolved, until %3</source>
-        <translation>%1 firing, %2 resolved, bis %3</translation>
-    </message>
-    <message>
-        <source>Run it simulated…</source>
-        <translation>Simuliert ausführen…</translation>
-    </message>
-    <message>
-        <source>Runs of this lab</source>
-        <translation>Läufe dieses Labs</translation>
-    </message>
-    <message>
-        <source>Show this run</source>
-        <translation>Diesen Lauf zeigen</translation>
-    </message>
-    <message>
-        <source>%1, shown now</source>
-        <translation>%1, wird gezeigt</translation>
-    </message>
-    <message>
-        <source>Run</source>
-        <translation>Lauf</translation>
-    </message>
-    <message>
-        <source>Time, %1 to %2</source>
-        <translation>Zeit, %1 bis %2</translation>
-    </message>
-    <message>
-        <source>from the beginning</source>
-        <translation>von Anfang an</translation>
-    </message>
-    <message>
-        <source>lost</source>
-        <translation>verloren</translation>
-    </message>
-    <message>
-        <source>Only in</source>
-        <translation>Nur in</translation>
-    </message>
-    <message>
-        <source>What happened</source>
-        <translation>Was passiert ist</translation>
-    </message>
-    <message>
-        <source>Events in only one of the two runs</source>
-        <translation>Ereignisse, die es nur in einem der beiden Läufe gibt</translation>
-    </message>
-    <message>
-        <source>Show this run in all views. You can let it run on (Enter)</source>
-        <translation>Diesen Lauf in allen Ansichten zeigen. Du kannst ihn weiterlaufen lassen (Enter)</translation>
-    </message>
-    <message>
-        <source>Rename this run (F2)</source>
-        <translation>Diesen Lauf umbenennen (F2)</translation>
-    </message>
-    <message>
-        <source>Rename…</source>
-        <translation>Umbenennen…</translation>
-    </message>
-    <message>
-        <source>Delete this run (Delete)</source>
-        <translation>Diesen Lauf löschen (Entf)</translation>
-    </message>
-    <message>
-        <source>This is the only run so far. To make another one, drag the time line back, press “Go on from here” and do something else. You can then compare both runs here.</source>
-        <translation>Das ist bis jetzt der einzige Lauf. Für einen zweiten zieh die Zeitlinie zurück, klick auf „Von hier weiter“ und tu etwas anderes. Dann kannst du hier beide Läufe vergleichen.</translation>
-    </message>
-    <message>
-        <source>This run is on the screen</source>
-        <translation>Dieser Lauf wird gezeigt</translation>
-    </message>
-    <message>
-        <source>Press Enter to show this run, or F2 to rename it</source>
-        <translation>Enter zeigt diesen Lauf, F2 benennt ihn um</translation>
-    </message>
-    <message>
-        <source>Notifications</source>
-        <translation>Benachrichtigungen</translation>
-    </message>
-    <message>
-        <source>branches off %1 at %2</source>
-        <translation>zweigt bei %2 von %1 ab</translation>
-    </message>
-    <message>
-        <source>restoring…</source>
-        <translation>wird geladen…</translation>
-    </message>
-    <message>
-        <source>Time</source>
-        <translation>Zeit</translation>
-    </message>
-    <message>
-        <source>“%1” could not be restored. Your other runs are as you left them.</source>
-        <translation>„%1“ konnte nicht wiederhergestellt werden. Die anderen Läufe sind so, wie du sie verlassen hast.</translation>
-    </message>
-    <message>
-        <source>The lab is replaying “%1”. When it has finished, you see the differences here.</source>
-        <translation>Das Lab spielt „%1“ noch einmal ab. Danach siehst du hier die Unterschiede.</translation>
-    </message>
-    <message>
-        <source>The comparison ends with the step “%1”.</source>
-        <translation>Der Vergleich endet mit dem Schritt „%1“.</translation>
-    </message>
-    <message>
-        <source>This lab uses real sockets and real time, so you cannot change its past. In the simulated runtime you can, and then compare both runs here.</source>
-        <translation>Dieses Lab benutzt echte Sockets und echte Zeit, deshalb lässt sich seine Vergangenheit nicht ändern. In der simulierten Umgebung geht das, und du kannst beide Läufe hier vergleichen.</translation>
-    </message>
-</context>
-<context>
     <name>halab::app::SceneView</name>
     <message>
         <source>times are shortened</source>
@@ -23639,10 +23588,6 @@ Firing: Alarme, die in Prometheus gerade firing sind.</translation>
     <message>
         <source>Seat %1, %2</source>
         <translation>Platz %1, %2</translation>
-    </message>
-    <message>
-        <source>This student&apos;s HA Lab is too old to be watched. A newer version is needed.</source>
-        <translation>Diese Version von HA Lab ist zu alt zum Zusehen. Dort wird eine neuere gebraucht.</translation>
     </message>
     <message>
         <source>This student has no lab open.</source>
@@ -24622,12 +24567,12 @@ Zum Ansehen klicken</translation>
         <translation>Zurück zur Klasse</translation>
     </message>
     <message>
-        <source>Your class of %1 was interrupted. Its seats and results are kept. Students: %2</source>
-        <translation>Deine Klasse von %1 wurde unterbrochen. Plätze und Ergebnisse sind erhalten. Studierende: %2</translation>
-    </message>
-    <message>
         <source>Continue the class</source>
         <translation>Klasse fortsetzen</translation>
+    </message>
+    <message>
+        <source>Your class of %1 was interrupted. Its results are kept.</source>
+        <translation>Deine Klasse vom %1 wurde unterbrochen. Ihre Ergebnisse sind erhalten.</translation>
     </message>
 </context>
 <context>
@@ -24658,11 +24603,7 @@ Zum Ansehen klicken</translation>
     </message>
     <message>
         <source>Continue the class of %1?</source>
-        <translation>Die Klasse von %1 fortsetzen?</translation>
-    </message>
-    <message>
-        <source>HA Lab ended while this class was open. Its seats, points and results are still there. Students: %1</source>
-        <translation>HA Lab wurde beendet, während diese Klasse offen war. Plätze, Punkte und Ergebnisse sind noch da. Studierende: %1</translation>
+        <translation>Die Klasse vom %1 fortsetzen?</translation>
     </message>
     <message>
         <source>Continue the class</source>
@@ -24681,10 +24622,6 @@ Zum Ansehen klicken</translation>
         <translation>Damit gehen alle Ergebnisse verloren, die du nicht gespeichert hast. Um sie zu behalten, klicke zuerst auf „Speichern…“.</translation>
     </message>
     <message>
-        <source>Discard the interrupted class?</source>
-        <translation>Die unterbrochene Klasse verwerfen?</translation>
-    </message>
-    <message>
         <source>This deletes its seats and results.</source>
         <translation>Das löscht ihre Plätze und Ergebnisse.</translation>
     </message>
@@ -24701,16 +24638,8 @@ Zum Ansehen klicken</translation>
         <translation>Öffnen, ohne zu senden</translation>
     </message>
     <message>
-        <source>Send it anyway</source>
-        <translation>Trotzdem senden</translation>
-    </message>
-    <message>
         <source>“%1” cannot be sent to the students</source>
         <translation>„%1“ kann nicht an die Studierenden gesendet werden</translation>
-    </message>
-    <message>
-        <source>Send “%1” to the students?</source>
-        <translation>„%1“ an die Studierenden senden?</translation>
     </message>
     <message>
         <source>If it is not sent, only students who have its folder can open it.</source>
@@ -24727,6 +24656,18 @@ Zum Ansehen klicken</translation>
     <message>
         <source>Send it again</source>
         <translation>Erneut senden</translation>
+    </message>
+    <message>
+        <source>HA Lab could not write a draft of the class, so save its results yourself. %1</source>
+        <translation>HA Lab konnte keinen Entwurf der Klasse schreiben. Speichere ihre Ergebnisse daher selbst. %1</translation>
+    </message>
+    <message>
+        <source>HA Lab ended while this class was open. Its results are kept, even if you open a new class.</source>
+        <translation>HA Lab wurde beendet, während diese Klasse offen war. Ihre Ergebnisse bleiben erhalten, auch wenn du eine neue Klasse öffnest.</translation>
+    </message>
+    <message>
+        <source>Discard the class of %1?</source>
+        <translation>Die Klasse vom %1 verwerfen?</translation>
     </message>
 </context>
 <context>
@@ -24826,16 +24767,16 @@ Zum Ansehen klicken</translation>
         <translation>Aktuelle Zeit im Lab</translation>
     </message>
     <message>
-        <source>Go back to this moment and do something else. Both runs are kept (Ctrl+G)</source>
-        <translation>Zu diesem Moment zurückgehen und etwas anderes tun. Beide Läufe bleiben erhalten (Strg+G)</translation>
-    </message>
-    <message>
         <source>You can change the past only in a simulated lab. Click to run this lab simulated (Ctrl+G)</source>
         <translation>Die Vergangenheit lässt sich nur in einem simulierten Lab ändern. Klick, um dieses Lab simuliert auszuführen (Strg+G)</translation>
     </message>
     <message>
         <source>Run the lab from this moment and do something else. The recording does not change (Ctrl+G)</source>
         <translation>Das Lab ab diesem Moment ausführen und etwas anderes tun. Die Aufzeichnung bleibt unverändert (Strg+G)</translation>
+    </message>
+    <message>
+        <source>Go back to this moment and do something else (Ctrl+G)</source>
+        <translation>Zu diesem Moment zurückgehen und etwas anderes tun (Strg+G)</translation>
     </message>
 </context>
 <context>
@@ -25164,6 +25105,17 @@ Klicke, um die Verbindung zu trennen, wiederherzustellen oder zu verlangsamen</t
     </message>
 </context>
 <context>
+    <name>halab::app::VoteCard</name>
+    <message>
+        <source>Question</source>
+        <translation>Frage</translation>
+    </message>
+    <message>
+        <source>Votes</source>
+        <translation>Stimmen</translation>
+    </message>
+</context>
+<context>
     <name>halab::app::WallView</name>
     <message>
         <source>Join the class</source>
@@ -25319,12 +25271,12 @@ Klicke, um die Verbindung zu trennen, wiederherzustellen oder zu verlangsamen</t
         <translation>Das Archiv der Web-App wählen</translation>
     </message>
     <message>
-        <source>Archives (*.tar.gz)</source>
-        <translation>Archive (*.tar.gz)</translation>
-    </message>
-    <message>
         <source>Browsers can vote, but the exercises need an installed HA Lab or the web app. %1</source>
         <translation>Browser können abstimmen, aber die Übungen brauchen ein installiertes HA Lab oder die Web-App. %1</translation>
+    </message>
+    <message>
+        <source>Archives (*.zip)</source>
+        <translation>Archive (*.zip)</translation>
     </message>
 </context>
 <context>
@@ -25438,8 +25390,8 @@ Klicke, um die Verbindung zu trennen, wiederherzustellen oder zu verlangsamen</t
         <translation>Ein Link läuft nur in der simulierten Umgebung.</translation>
     </message>
     <message>
-        <source>The cluster starts again. You lose the changes that you have not saved.</source>
-        <translation>Der Cluster startet neu. Deine ungespeicherten Änderungen gehen verloren.</translation>
+        <source>The cluster starts again there. You keep your changes.</source>
+        <translation>Der Cluster startet dort neu. Du behältst deine Änderungen.</translation>
     </message>
 </context>
 </TS>

@@ -792,6 +792,13 @@
     </message>
 </context>
 <context>
+    <name>ClassDraft</name>
+    <message>
+        <source>Students: %1. Phones: %2. Votes: %3.</source>
+        <translation>Étudiants&#xa0;: %1. Téléphones&#xa0;: %2. Votes&#xa0;: %3.</translation>
+    </message>
+</context>
+<context>
     <name>ClassLabPackage</name>
     <message>
         <source>It needs real sockets or programs, and a browser has neither. To send it, add “simulated” to its runtimes.</source>
@@ -800,10 +807,6 @@
     <message>
         <source>Its compressed files have %1 KiB. A class sends at most %2 KiB.</source>
         <translation>Ses fichiers compressés font %1 Kio. Une classe envoie au plus %2 Kio.</translation>
-    </message>
-    <message>
-        <source>It holds what looks like a secret: %1. Every student could read it, and it travels unencrypted.</source>
-        <translation>Il contient ce qui ressemble à un secret : %1. Chaque étudiant pourrait le lire, et il circule sans chiffrement.</translation>
     </message>
 </context>
 <context>
@@ -870,6 +873,14 @@
     <message>
         <source>%1: %2 of %3 students</source>
         <translation>%1 : %2 étudiants sur %3</translation>
+    </message>
+    <message>
+        <source>Votes</source>
+        <translation>Votes</translation>
+    </message>
+    <message>
+        <source>Phones that have voted: %1</source>
+        <translation>Téléphones ayant voté&#xa0;: %1</translation>
     </message>
 </context>
 <context>
@@ -8931,10 +8942,6 @@
         <translation>%1 ne peut pas se déclencher, car aucun job de collecte ne stocke les séries qu&apos;elle sélectionne.</translation>
     </message>
     <message>
-        <source>Compare the selector with job_name and metric_relabel_configs in scrape_configs.</source>
-        <translation>Comparez le sélecteur à job_name et metric_relabel_configs dans scrape_configs.</translation>
-    </message>
-    <message>
         <source>A NetworkPolicy blocks the alerts from %1 to %2.</source>
         <translation>Une NetworkPolicy bloque les alertes de %1 vers %2.</translation>
     </message>
@@ -10396,6 +10403,14 @@
     <message>
         <source>%1 already exists, and is not an earlier output of this kind. Choose another name, or delete it first.</source>
         <translation>%1 existe déjà et n&apos;est pas une sortie antérieure de ce type. Choisissez un autre nom ou supprimez d&apos;abord ce fichier.</translation>
+    </message>
+    <message>
+        <source>An interrupted write cannot be taken back: %1. To keep the files as they are, delete %2 in their folder.</source>
+        <translation>Une écriture interrompue ne peut pas être annulée&#xa0;: %1. Pour garder les fichiers tels quels, supprimez %2 dans leur dossier.</translation>
+    </message>
+    <message>
+        <source>An interrupted write is taken back, except in the files that were edited since. Compare them with their earlier versions, and then try again: %1</source>
+        <translation>Une écriture interrompue a été annulée, sauf dans les fichiers modifiés depuis. Comparez-les avec leurs versions précédentes, puis réessayez&#xa0;: %1</translation>
     </message>
     <message>
         <source>%1 is an input, so the output cannot replace it. Choose another name.</source>
@@ -12233,10 +12248,6 @@ en haute disponibilité</translation>
         <translation>%1 recevrait la copie d&apos;un secret. Déplacez-le d&apos;abord dans une variable ou un fichier.</translation>
     </message>
     <message>
-        <source>The patch shows a secret in %1. Do not share it.</source>
-        <translation>Le patch montre un secret dans %1. Ne le partagez pas.</translation>
-    </message>
-    <message>
         <source>The pair would not work: %1</source>
         <translation>La paire ne fonctionnerait pas&#xa0;: %1</translation>
     </message>
@@ -13565,16 +13576,8 @@ en haute disponibilité</translation>
         <translation>Un autre déploiement ici reçoit bien un patch : %1</translation>
     </message>
     <message>
-        <source>The patch removed “%1” here, and HA Lab cannot put it back. Give this entry the form that the patch left, and try again.</source>
-        <translation>Le patch a retiré « %1 » ici, et HA Lab ne peut pas le remettre. Redonnez à cette entrée la forme laissée par le patch, puis réessayez.</translation>
-    </message>
-    <message>
         <source>The patch replaced a secret here, and the record has no copy of it. Take this file from your backup, remove its lines from the record, and try again.</source>
         <translation>Le patch a remplacé un secret ici, et le relevé des modifications n&apos;en a pas de copie. Reprenez ce fichier dans votre sauvegarde, retirez ses lignes du relevé, puis réessayez.</translation>
-    </message>
-    <message>
-        <source>HA Lab cannot tell whether the patch changed this entry or that in line %1. Remove one of them for now, and try again.</source>
-        <translation>HA Lab ne peut pas savoir si le patch a modifié cette entrée ou celle de la ligne %1. Retirez l&apos;une des deux pour l&apos;instant, puis réessayez.</translation>
     </message>
     <message>
         <source>%1 is a server that the undo removes. Remove it here, and try again.</source>
@@ -13591,10 +13594,6 @@ en haute disponibilité</translation>
     <message>
         <source>The undo would leave an error. Change this first, and try again: %1</source>
         <translation>L&apos;annulation laisserait une erreur. Modifiez d&apos;abord ceci, puis réessayez : %1</translation>
-    </message>
-    <message>
-        <source>This is not a record of format 1. Use the release of HA Lab that wrote it.</source>
-        <translation>Ce n&apos;est pas un relevé des modifications au format 1. Utilisez la version de HA Lab qui l&apos;a écrit.</translation>
     </message>
     <message>
         <source>The record is damaged or too long. Restore it from version control.</source>
@@ -13633,20 +13632,12 @@ en haute disponibilité</translation>
         <translation>Vos modifications dans ce que la paire a ajouté sont abandonnées : %1. --apply les sauvegarde.</translation>
     </message>
     <message>
-        <source>A change of the pair was edited or moved, and may stay. Look at %1.</source>
-        <translation>Une modification de la paire a été retouchée ou déplacée, et risque de rester. Regardez %1.</translation>
-    </message>
-    <message>
         <source>The patch takes back the recorded changes. They added no server, so all servers stay.</source>
         <translation>Le patch annule les modifications du relevé. Elles n&apos;ont ajouté aucun serveur, donc tous les serveurs restent.</translation>
     </message>
     <message>
         <source>The patch takes the pair back. The data of the second servers stays.</source>
         <translation>Le patch annule la paire. Les données des seconds serveurs restent.</translation>
-    </message>
-    <message>
-        <source>The patch shows a secret. Do not share it.</source>
-        <translation>Le patch montre un secret. Ne le partagez pas.</translation>
     </message>
     <message>
         <source>A step replaces the containers of other services. They lose all data outside their volumes, and their start commands run again: %1.</source>
@@ -14099,10 +14090,6 @@ en haute disponibilité</translation>
         <translation>Le délai de démarrage doit durer jusqu’à ce que Prometheus ait renvoyé ses alertes. Les anciennes versions d’Alertmanager n’ont pas cette option. `halab drill` essaie ces pannes sur vos fichiers.</translation>
     </message>
     <message>
-        <source>%1 is damaged, or is not the archive halab-VERSION-web.tar.gz of a release.</source>
-        <translation>%1 est endommagé, ou n’est pas l’archive halab-VERSION-web.tar.gz d’une version.</translation>
-    </message>
-    <message>
         <source>You are in. The questions will appear here.</source>
         <translation>Vous êtes connecté. Les questions apparaîtront ici.</translation>
     </message>
@@ -14302,6 +14289,122 @@ en haute disponibilité</translation>
     <message>
         <source>firing, after %1</source>
         <translation>firing, après %1</translation>
+    </message>
+    <message>
+        <source>%1 has a dynamic user, who cannot own a private file with the URL.</source>
+        <translation>%1 a un utilisateur dynamique, qui ne peut pas posséder de fichier privé contenant l’URL.</translation>
+    </message>
+    <message>
+        <source>The URL is a secret, and Alertmanager reads it from a file only since release 0.26.</source>
+        <translation>L’URL est un secret, et Alertmanager ne la lit dans un fichier que depuis la version 0.26.</translation>
+    </message>
+    <message>
+        <source>Go on only if this shows release 0.26 or later. An older Alertmanager cannot read the heartbeat&apos;s URL from a file, and would not start.</source>
+        <translation>Ne continuez que si ceci affiche la version 0.26 ou une version ultérieure. Un Alertmanager plus ancien ne peut pas lire l’URL du signal de vie dans un fichier, et ne démarrerait pas.</translation>
+    </message>
+    <message>
+        <source>Store the heartbeat&apos;s URL, which is in no file that you commit. If the first command waits, type the URL.</source>
+        <translation>Enregistrez l’URL du signal de vie, qui ne figure dans aucun fichier de vos commits. Si la première commande attend, saisissez l’URL.</translation>
+    </message>
+    <message>
+        <source>%1 cannot be made a private folder.</source>
+        <translation>Impossible de faire de %1 un dossier privé.</translation>
+    </message>
+    <message>
+        <source>The cluster starts again. You lose the changes that you have not saved.</source>
+        <translation>Le cluster redémarre. Vous perdez les modifications non enregistrées.</translation>
+    </message>
+    <message>
+        <source>Your unsaved changes are kept in a draft. `halab run %1` offers them again.</source>
+        <translation>Vos modifications non enregistrées sont conservées dans un brouillon. `halab run %1` les propose à nouveau.</translation>
+    </message>
+    <message>
+        <source>HA Lab could not save your progress. %1</source>
+        <translation>HA Lab n&apos;a pas pu enregistrer votre progression. %1</translation>
+    </message>
+    <message>
+        <source>%1 cannot be written.</source>
+        <translation>Impossible d&apos;écrire %1.</translation>
+    </message>
+    <message>
+        <source>This cluster has unsaved changes from %1. `draft restore` continues with them, and `draft discard` deletes them.</source>
+        <translation>Ce cluster a des modifications non enregistrées du %1. `draft restore` les reprend, et `draft discard` les supprime.</translation>
+    </message>
+    <message>
+        <source>HA Lab could not write a draft, so save your cluster yourself. %1</source>
+        <translation>HA Lab n&apos;a pas pu écrire de brouillon. Enregistrez donc votre cluster vous-même. %1</translation>
+    </message>
+    <message>
+        <source>Another window or terminal has taken over this draft.</source>
+        <translation>Une autre fenêtre ou un autre terminal a repris ce brouillon.</translation>
+    </message>
+    <message>
+        <source>%1 is damaged, or is not the archive halab-VERSION-web.zip of a release.</source>
+        <translation>%1 est endommagé, ou n’est pas l’archive halab-VERSION-web.zip d’une version.</translation>
+    </message>
+    <message>
+        <source>This is not a record of format 1 or 2. Use the release of HA Lab that wrote it.</source>
+        <translation>Ce n’est pas un relevé des modifications au format 1 ou 2. Utilisez la version de HA Lab qui l’a écrit.</translation>
+    </message>
+    <message>
+        <source>A change of the pair was edited or moved, so take it back by hand. Look at %1.</source>
+        <translation>Une modification de la paire a été retouchée ou déplacée. Annulez-la à la main. Regardez %1.</translation>
+    </message>
+    <message>
+        <source>Enter a number.</source>
+        <translation>Saisissez un nombre.</translation>
+    </message>
+    <message>
+        <source>Enter a whole number from %1 to %2.</source>
+        <translation>Saisissez un nombre entier de %1 à %2.</translation>
+    </message>
+    <message>
+        <source>Enter a number from %1 to %2.</source>
+        <translation>Saisissez un nombre de %1 à %2.</translation>
+    </message>
+    <message>
+        <source>Your last vote came after the close, and does not count.</source>
+        <translation>Votre dernier vote est arrivé après la clôture et ne compte pas.</translation>
+    </message>
+    <message>
+        <source>This number does not count yet. Your vote is still %1.</source>
+        <translation>Ce nombre ne compte pas encore. Votre vote reste %1.</translation>
+    </message>
+    <message>
+        <source>The talk has ended. Thank you for taking part.</source>
+        <translation>L’exposé est terminé. Merci de votre participation.</translation>
+    </message>
+    <message>
+        <source>The right answer</source>
+        <translation>La bonne réponse</translation>
+    </message>
+    <message>
+        <source>Your vote</source>
+        <translation>Votre vote</translation>
+    </message>
+    <message>
+        <source>You did not vote.</source>
+        <translation>Vous n’avez pas voté.</translation>
+    </message>
+    <message>
+        <source>The time adds up from these parts: %1.</source>
+        <translation>Ce temps est la somme de ces parties&#xa0;: %1.</translation>
+    </message>
+    <message>
+        <source>%1 cannot fire, because no job asks %2 for a probe at /probe. Only a probe has %3.</source>
+        <translation>%1 ne peut pas se déclencher, car aucun job ne demande de sonde à %2 sur /probe. Seule une sonde fournit %3.</translation>
+    </message>
+    <message>
+        <source>%1 cannot fire, because no job that it selects scrapes %2, which has %3.</source>
+        <translation>%1 ne peut pas se déclencher, car aucun job sélectionné ne collecte %2, qui fournit %3.</translation>
+    </message>
+    <message>
+        <source>Healthy targets that no failure reaches and no rule counts are not scraped.</source>
+        <translation>Les cibles saines qu&apos;aucune panne ne touche et qu&apos;aucune règle ne compte ne sont pas collectées.</translation>
+    </message>
+    <message>
+        <source>Compare the selector with job_name and metric_relabel_configs in scrape_configs, or add the missing job.</source>
+        <translation>Comparez le sélecteur à job_name et metric_relabel_configs dans scrape_configs, ou ajoutez le job manquant.</translation>
     </message>
 </context>
 <context>
@@ -15208,8 +15311,8 @@ en haute disponibilité</translation>
         <translation>Cette installation n’a pas d’application web.</translation>
     </message>
     <message>
-        <source>The quickest way to get it is halab-VERSION-web.tar.gz, from Releases on the site where you got HA Lab. In the source folder, the command web/build.sh builds it. That takes about an hour on two cores, and needs root except on Debian 13.</source>
-        <translation>Le plus rapide est halab-VERSION-web.tar.gz, sous Releases sur le site où vous avez obtenu HA Lab. Dans le dossier des sources, la commande web/build.sh la construit. Cela prend environ une heure sur deux cœurs, et demande root sauf sous Debian 13.</translation>
+        <source>The quickest way to get it is halab-VERSION-web.zip, from Releases on the site where you got HA Lab. In the source folder, the command web/build.sh builds it. That takes about an hour on two cores, and needs root except on Debian 13.</source>
+        <translation>Le plus rapide est halab-VERSION-web.zip, sous Releases sur le site où vous avez obtenu HA Lab. Dans le dossier des sources, la commande web/build.sh la construit. Cela prend environ une heure sur deux cœurs, et demande root sauf sous Debian 13.</translation>
     </message>
 </context>
 <context>
@@ -15695,25 +15798,6 @@ HA Lab n&apos;a pas de police capable de les imprimer. Un rapport sous forme de 
     </message>
 </context>
 <context>
-    <name>RunDivergence</name>
-    <message>
-        <source>“%1” and “%2” are the same so far.</source>
-        <translation>« %1 » et « %2 » sont identiques jusqu&apos;ici.</translation>
-    </message>
-    <message>
-        <source>“%1” and “%2” are the same until %3.</source>
-        <translation>« %1 » et « %2 » sont identiques jusqu&apos;à %3.</translation>
-    </message>
-    <message>
-        <source>After that, the same events happen at different times.</source>
-        <translation>Ensuite, les mêmes événements se produisent à d&apos;autres moments.</translation>
-    </message>
-    <message>
-        <source>Then this happens only in “%1”: %2.</source>
-        <translation>Ensuite, ceci n&apos;arrive que dans « %1 » : %2.</translation>
-    </message>
-</context>
-<context>
     <name>RunReportHtmlWriter</name>
     <message>
         <source>Summary</source>
@@ -16140,10 +16224,6 @@ HA Lab n&apos;a pas de police capable de les imprimer. Un rapport sous forme de 
         <translation>n’a pas pu charger l’exercice</translation>
     </message>
     <message>
-        <source>older HA Lab, cannot receive it</source>
-        <translation>ancien HA Lab, ne peut pas le recevoir</translation>
-    </message>
-    <message>
         <source>has not agreed to open it</source>
         <translation>n’a pas accepté de l’ouvrir</translation>
     </message>
@@ -16154,10 +16234,6 @@ HA Lab n&apos;a pas de police capable de les imprimer. Un rapport sous forme de 
     <message>
         <source>no reason is known</source>
         <translation>raison inconnue</translation>
-    </message>
-    <message>
-        <source>older HA Lab, may not have it</source>
-        <translation>ancien HA Lab, ne l’a peut-être pas</translation>
     </message>
     <message>
         <source>now: %1</source>
@@ -16912,10 +16988,6 @@ HA Lab n&apos;a pas de police capable de les imprimer. Un rapport sous forme de 
         <translation>Le cours compte %1 exercices et %2 défis. Vous en avez terminé %3.</translation>
     </message>
     <message>
-        <source>&lt;table cellspacing=6&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Tab, Shift+Tab&lt;/b&gt;&lt;/td&gt;&lt;td&gt;next or previous control&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;F1, Shift+F1&lt;/b&gt;&lt;/td&gt;&lt;td&gt;say where you are; show this list&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;F6, Shift+F6&lt;/b&gt;&lt;/td&gt;&lt;td&gt;next or previous pane&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;F7&lt;/b&gt;&lt;/td&gt;&lt;td&gt;in an exercise: show or hide the details&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Arrows&lt;/b&gt;&lt;/td&gt;&lt;td&gt;in the picture: select a node; in tabs: change the page&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;M&lt;/b&gt; or the menu key&lt;/td&gt;&lt;td&gt;actions for the node: stop, kill, pause, start&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;L, G&lt;/b&gt;&lt;/td&gt;&lt;td&gt;in the picture: select the node&apos;s next link; the next machine or zone&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;+ − 0&lt;/b&gt;&lt;/td&gt;&lt;td&gt;in the picture: zoom in, zoom out, fit&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Delete&lt;/b&gt;&lt;/td&gt;&lt;td&gt;stop the node; in your own cluster: remove the node or link&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Esc&lt;/b&gt;&lt;/td&gt;&lt;td&gt;in the picture: deselect the node&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+L&lt;/b&gt;&lt;/td&gt;&lt;td&gt;picture or table&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+1 to 5&lt;/b&gt;&lt;/td&gt;&lt;td&gt;picture, node, sequence, events, runs&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Shift+E&lt;/b&gt;&lt;/td&gt;&lt;td&gt;query a Prometheus&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl and + − 0&lt;/b&gt;&lt;/td&gt;&lt;td&gt;larger, smaller, normal text&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;F9&lt;/b&gt; or Ctrl+E&lt;/td&gt;&lt;td&gt;solve this step&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Space&lt;/b&gt;&lt;/td&gt;&lt;td&gt;pause or continue&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Alt+End&lt;/b&gt;&lt;/td&gt;&lt;td&gt;return from the past to live&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+G&lt;/b&gt;&lt;/td&gt;&lt;td&gt;in the past of a simulated lab: continue from here&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+.&lt;/b&gt;&lt;/td&gt;&lt;td&gt;run to the next event and pause there&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Shift+N, D, K&lt;/b&gt;&lt;/td&gt;&lt;td&gt;run until a notification is sent, an Alertmanager decides, or a check passes or fails&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Shift+A&lt;/b&gt;&lt;/td&gt;&lt;td&gt;replay the last packet slowly&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+R&lt;/b&gt;&lt;/td&gt;&lt;td&gt;start over&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+F&lt;/b&gt;&lt;/td&gt;&lt;td&gt;search the exercises; in a lab: filter the events&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Alt+Left, Alt+Right&lt;/b&gt;&lt;/td&gt;&lt;td&gt;go back; open the next exercise&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+N, Ctrl+O&lt;/b&gt;&lt;/td&gt;&lt;td&gt;your own cluster: build one; open its files&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Insert, F8, Ctrl+Shift+F&lt;/b&gt;&lt;/td&gt;&lt;td&gt;in your own cluster: add a node, go to the next finding, fire an alert&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;C, F2, Ctrl+C, Ctrl+V, Ctrl+Z&lt;/b&gt;&lt;/td&gt;&lt;td&gt;in your own cluster: add a link, rename, copy, paste a replica, undo&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;X, Ctrl+A&lt;/b&gt;&lt;/td&gt;&lt;td&gt;in your own cluster: select another card, select all cards&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+S&lt;/b&gt;&lt;/td&gt;&lt;td&gt;save your own cluster as a lab folder&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;F5&lt;/b&gt;&lt;/td&gt;&lt;td&gt;present the lab on a projector; Space or a clicker continues, N shows the notes&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+T&lt;/b&gt;&lt;/td&gt;&lt;td&gt;light or dark&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+D&lt;/b&gt;&lt;/td&gt;&lt;td&gt;drill the cluster: try each failure&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Shift+S&lt;/b&gt;&lt;/td&gt;&lt;td&gt;export the lab for real servers&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Alt+S, Ctrl+Alt+O&lt;/b&gt;&lt;/td&gt;&lt;td&gt;save a recording of the run; open a recording&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Alt+R&lt;/b&gt;&lt;/td&gt;&lt;td&gt;save a report of the run&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Shift+O&lt;/b&gt;&lt;/td&gt;&lt;td&gt;open a folder with configuration files or a lab&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Shift+W&lt;/b&gt;&lt;/td&gt;&lt;td&gt;explain why notifications were sent or not&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Shift+L&lt;/b&gt;&lt;/td&gt;&lt;td&gt;explain notifications from the logs of your own Alertmanagers&lt;/td&gt;&lt;/tr&gt;&lt;/table&gt;</source>
-        <translation>&lt;table cellspacing=6&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Tab, Maj+Tab&lt;/b&gt;&lt;/td&gt;&lt;td&gt;élément suivant ou précédent&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;F1, Maj+F1&lt;/b&gt;&lt;/td&gt;&lt;td&gt;dire où vous êtes ; afficher cette liste&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;F6, Maj+F6&lt;/b&gt;&lt;/td&gt;&lt;td&gt;volet suivant ou précédent&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;F7&lt;/b&gt;&lt;/td&gt;&lt;td&gt;dans un exercice : afficher ou masquer les détails&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Flèches&lt;/b&gt;&lt;/td&gt;&lt;td&gt;dans l&apos;image : choisir un nœud ; dans les onglets : changer de page&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;M&lt;/b&gt; ou la touche Menu&lt;/td&gt;&lt;td&gt;actions sur le nœud : arrêter, tuer, suspendre, démarrer&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;L, G&lt;/b&gt;&lt;/td&gt;&lt;td&gt;dans l&apos;image : choisir le lien suivant du nœud ; la machine ou la zone suivante&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;+ − 0&lt;/b&gt;&lt;/td&gt;&lt;td&gt;dans l&apos;image : agrandir, réduire, ajuster&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Suppr&lt;/b&gt;&lt;/td&gt;&lt;td&gt;arrêter le nœud&#xa0;; dans votre cluster&#xa0;: retirer le nœud ou la liaison&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Échap&lt;/b&gt;&lt;/td&gt;&lt;td&gt;dans l&apos;image : désélectionner le nœud&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+L&lt;/b&gt;&lt;/td&gt;&lt;td&gt;image ou tableau&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+1 à 5&lt;/b&gt;&lt;/td&gt;&lt;td&gt;image, nœud, séquence, événements, exécutions&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Maj+E&lt;/b&gt;&lt;/td&gt;&lt;td&gt;interroger un Prometheus&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl et + − 0&lt;/b&gt;&lt;/td&gt;&lt;td&gt;texte plus grand, plus petit, normal&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;F9&lt;/b&gt; ou Ctrl+E&lt;/td&gt;&lt;td&gt;résoudre cette étape&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Espace&lt;/b&gt;&lt;/td&gt;&lt;td&gt;suspendre ou continuer&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Alt+Fin&lt;/b&gt;&lt;/td&gt;&lt;td&gt;revenir du passé au direct&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+G&lt;/b&gt;&lt;/td&gt;&lt;td&gt;dans le passé d&apos;un lab simulé : continuer à partir d&apos;ici&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+.&lt;/b&gt;&lt;/td&gt;&lt;td&gt;avancer jusqu&apos;à l&apos;événement suivant et s&apos;y arrêter&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Maj+N, D, K&lt;/b&gt;&lt;/td&gt;&lt;td&gt;avancer jusqu&apos;à l&apos;envoi d&apos;une notification, la décision d&apos;un Alertmanager ou le résultat d&apos;un contrôle&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Maj+A&lt;/b&gt;&lt;/td&gt;&lt;td&gt;remontrer lentement le dernier paquet&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+R&lt;/b&gt;&lt;/td&gt;&lt;td&gt;recommencer&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+F&lt;/b&gt;&lt;/td&gt;&lt;td&gt;chercher dans les exercices ; dans un lab : filtrer les événements&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Alt+Gauche, Alt+Droite&lt;/b&gt;&lt;/td&gt;&lt;td&gt;revenir en arrière ; ouvrir l&apos;exercice suivant&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+N, Ctrl+O&lt;/b&gt;&lt;/td&gt;&lt;td&gt;votre propre cluster : en construire un ; ouvrir ses fichiers&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Inser, F8, Ctrl+Maj+F&lt;/b&gt;&lt;/td&gt;&lt;td&gt;dans votre propre cluster : ajouter un nœud, aller à la remarque suivante, déclencher une alerte&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;C, F2, Ctrl+C, Ctrl+V, Ctrl+Z&lt;/b&gt;&lt;/td&gt;&lt;td&gt;dans votre cluster&#xa0;: ajouter une liaison, renommer, copier, coller un réplica, annuler&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;X, Ctrl+A&lt;/b&gt;&lt;/td&gt;&lt;td&gt;dans votre propre cluster : sélectionner une autre carte, toutes les cartes&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+S&lt;/b&gt;&lt;/td&gt;&lt;td&gt;enregistrer votre propre cluster comme dossier de lab&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;F5&lt;/b&gt;&lt;/td&gt;&lt;td&gt;présenter le lab au projecteur ; Espace ou une télécommande continue, N affiche les notes&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+T&lt;/b&gt;&lt;/td&gt;&lt;td&gt;clair ou sombre&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+D&lt;/b&gt;&lt;/td&gt;&lt;td&gt;tester le cluster : essayer chaque panne&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Maj+S&lt;/b&gt;&lt;/td&gt;&lt;td&gt;exporter le lab pour de vrais serveurs&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Alt+S, Ctrl+Alt+O&lt;/b&gt;&lt;/td&gt;&lt;td&gt;enregistrer l&apos;exécution ; ouvrir un enregistrement&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Alt+R&lt;/b&gt;&lt;/td&gt;&lt;td&gt;enregistrer un rapport sur l&apos;exécution&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Maj+O&lt;/b&gt;&lt;/td&gt;&lt;td&gt;ouvrir un dossier de fichiers de configuration ou de lab&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Maj+W&lt;/b&gt;&lt;/td&gt;&lt;td&gt;expliquer pourquoi des notifications ont été envoyées ou non&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Maj+L&lt;/b&gt;&lt;/td&gt;&lt;td&gt;expliquer des notifications à partir des journaux de vos propres Alertmanagers&lt;/td&gt;&lt;/tr&gt;&lt;/table&gt;</translation>
-    </message>
-    <message>
         <source>Answer the questions, save the files, and follow the overview.</source>
         <translation>Répondez aux questions, enregistrez les fichiers et suivez l&apos;aperçu.</translation>
     </message>
@@ -16926,6 +16998,10 @@ HA Lab n&apos;a pas de police capable de les imprimer. Un rapport sous forme de 
     <message>
         <source>&lt;p&gt;&lt;b&gt;HA Lab %1&lt;/b&gt;&lt;/p&gt;&lt;p&gt;Learn how Prometheus and Alertmanager stay available, by stopping them.&lt;/p&gt;&lt;p&gt;The servers of a lab are HA Lab&apos;s own implementations. They use the real protocols.&lt;/p&gt;&lt;p&gt;HA Lab is free software under the GNU GPL, version 3 or later. It comes with no warranty.&lt;/p&gt;</source>
         <translation>&lt;p&gt;&lt;b&gt;HA Lab %1&lt;/b&gt;&lt;/p&gt;&lt;p&gt;Apprenez comment Prometheus et Alertmanager restent disponibles, en les arrêtant.&lt;/p&gt;&lt;p&gt;Les serveurs d&apos;un lab sont les propres implémentations de HA Lab. Ils utilisent les vrais protocoles.&lt;/p&gt;&lt;p&gt;HA Lab est un logiciel libre sous GNU GPL, version 3 ou ultérieure. Il est fourni sans garantie.&lt;/p&gt;</translation>
+    </message>
+    <message>
+        <source>&lt;table cellspacing=6&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Tab, Shift+Tab&lt;/b&gt;&lt;/td&gt;&lt;td&gt;next or previous control&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;F1, Shift+F1&lt;/b&gt;&lt;/td&gt;&lt;td&gt;say where you are; show this list&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;F6, Shift+F6&lt;/b&gt;&lt;/td&gt;&lt;td&gt;next or previous pane&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;F7&lt;/b&gt;&lt;/td&gt;&lt;td&gt;in an exercise: show or hide the details&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Arrows&lt;/b&gt;&lt;/td&gt;&lt;td&gt;in the picture: select a node; in tabs: change the page&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;M&lt;/b&gt; or the menu key&lt;/td&gt;&lt;td&gt;actions for the node: stop, kill, pause, start&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;L, G&lt;/b&gt;&lt;/td&gt;&lt;td&gt;in the picture: select the node&apos;s next link; the next machine or zone&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;+ − 0&lt;/b&gt;&lt;/td&gt;&lt;td&gt;in the picture: zoom in, zoom out, fit&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Delete&lt;/b&gt;&lt;/td&gt;&lt;td&gt;stop the node; in your own cluster: remove the node or link&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Esc&lt;/b&gt;&lt;/td&gt;&lt;td&gt;in the picture: deselect the node&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+L&lt;/b&gt;&lt;/td&gt;&lt;td&gt;picture or table&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+1 to 4&lt;/b&gt;&lt;/td&gt;&lt;td&gt;picture, node, sequence, events&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Shift+E&lt;/b&gt;&lt;/td&gt;&lt;td&gt;query a Prometheus&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl and + − 0&lt;/b&gt;&lt;/td&gt;&lt;td&gt;larger, smaller, normal text&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;F9&lt;/b&gt; or Ctrl+E&lt;/td&gt;&lt;td&gt;solve this step&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Space&lt;/b&gt;&lt;/td&gt;&lt;td&gt;pause or continue&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Alt+End&lt;/b&gt;&lt;/td&gt;&lt;td&gt;return from the past to live&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+G&lt;/b&gt;&lt;/td&gt;&lt;td&gt;in the past of a simulated lab: continue from here&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+.&lt;/b&gt;&lt;/td&gt;&lt;td&gt;run to the next event and pause there&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Shift+N, D, K&lt;/b&gt;&lt;/td&gt;&lt;td&gt;run until a notification is sent, an Alertmanager decides, or a check passes or fails&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Shift+A&lt;/b&gt;&lt;/td&gt;&lt;td&gt;replay the last packet slowly&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+R&lt;/b&gt;&lt;/td&gt;&lt;td&gt;start over&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+F&lt;/b&gt;&lt;/td&gt;&lt;td&gt;search the exercises; in a lab: filter the events&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Alt+Left, Alt+Right&lt;/b&gt;&lt;/td&gt;&lt;td&gt;go back; open the next exercise&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+N, Ctrl+O&lt;/b&gt;&lt;/td&gt;&lt;td&gt;your own cluster: build one; open its files&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Insert, F8, Ctrl+Shift+F&lt;/b&gt;&lt;/td&gt;&lt;td&gt;in your own cluster: add a node, go to the next finding, fire an alert&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;C, F2, Ctrl+C, Ctrl+V, Ctrl+Z&lt;/b&gt;&lt;/td&gt;&lt;td&gt;in your own cluster: add a link, rename, copy, paste a replica, undo&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;X, Ctrl+A&lt;/b&gt;&lt;/td&gt;&lt;td&gt;in your own cluster: select another card, select all cards&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+S&lt;/b&gt;&lt;/td&gt;&lt;td&gt;save your own cluster as a lab folder&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;F5&lt;/b&gt;&lt;/td&gt;&lt;td&gt;present the lab on a projector; Space or a clicker continues, N shows the notes&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+T&lt;/b&gt;&lt;/td&gt;&lt;td&gt;light or dark&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+D&lt;/b&gt;&lt;/td&gt;&lt;td&gt;drill the cluster: try each failure&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Shift+S&lt;/b&gt;&lt;/td&gt;&lt;td&gt;export the lab for real servers&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Alt+S, Ctrl+Alt+O&lt;/b&gt;&lt;/td&gt;&lt;td&gt;save a recording of the run; open a recording&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Alt+R&lt;/b&gt;&lt;/td&gt;&lt;td&gt;save a report of the run&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Shift+O&lt;/b&gt;&lt;/td&gt;&lt;td&gt;open a folder with configuration files or a lab&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Shift+W&lt;/b&gt;&lt;/td&gt;&lt;td&gt;explain why notifications were sent or not&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Shift+L&lt;/b&gt;&lt;/td&gt;&lt;td&gt;explain notifications from the logs of your own Alertmanagers&lt;/td&gt;&lt;/tr&gt;&lt;/table&gt;</source>
+        <translation>&lt;table cellspacing=6&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Tab, Maj+Tab&lt;/b&gt;&lt;/td&gt;&lt;td&gt;élément suivant ou précédent&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;F1, Maj+F1&lt;/b&gt;&lt;/td&gt;&lt;td&gt;dire où vous êtes ; afficher cette liste&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;F6, Maj+F6&lt;/b&gt;&lt;/td&gt;&lt;td&gt;volet suivant ou précédent&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;F7&lt;/b&gt;&lt;/td&gt;&lt;td&gt;dans un exercice : afficher ou masquer les détails&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Flèches&lt;/b&gt;&lt;/td&gt;&lt;td&gt;dans l&apos;image : choisir un nœud ; dans les onglets : changer de page&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;M&lt;/b&gt; ou la touche Menu&lt;/td&gt;&lt;td&gt;actions sur le nœud : arrêter, tuer, suspendre, démarrer&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;L, G&lt;/b&gt;&lt;/td&gt;&lt;td&gt;dans l&apos;image : choisir le lien suivant du nœud ; la machine ou la zone suivante&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;+ − 0&lt;/b&gt;&lt;/td&gt;&lt;td&gt;dans l&apos;image : agrandir, réduire, ajuster&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Suppr&lt;/b&gt;&lt;/td&gt;&lt;td&gt;arrêter le nœud&#xa0;; dans votre cluster&#xa0;: retirer le nœud ou la liaison&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Échap&lt;/b&gt;&lt;/td&gt;&lt;td&gt;dans l&apos;image : désélectionner le nœud&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+L&lt;/b&gt;&lt;/td&gt;&lt;td&gt;image ou tableau&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+1 à 4&lt;/b&gt;&lt;/td&gt;&lt;td&gt;image, nœud, séquence, événements&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Maj+E&lt;/b&gt;&lt;/td&gt;&lt;td&gt;interroger un Prometheus&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl et + − 0&lt;/b&gt;&lt;/td&gt;&lt;td&gt;texte plus grand, plus petit, normal&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;F9&lt;/b&gt; ou Ctrl+E&lt;/td&gt;&lt;td&gt;résoudre cette étape&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Espace&lt;/b&gt;&lt;/td&gt;&lt;td&gt;suspendre ou continuer&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Alt+Fin&lt;/b&gt;&lt;/td&gt;&lt;td&gt;revenir du passé au direct&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+G&lt;/b&gt;&lt;/td&gt;&lt;td&gt;dans le passé d&apos;un lab simulé : continuer à partir d&apos;ici&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+.&lt;/b&gt;&lt;/td&gt;&lt;td&gt;avancer jusqu&apos;à l&apos;événement suivant et s&apos;y arrêter&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Maj+N, D, K&lt;/b&gt;&lt;/td&gt;&lt;td&gt;avancer jusqu&apos;à l&apos;envoi d&apos;une notification, la décision d&apos;un Alertmanager ou le résultat d&apos;un contrôle&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Maj+A&lt;/b&gt;&lt;/td&gt;&lt;td&gt;remontrer lentement le dernier paquet&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+R&lt;/b&gt;&lt;/td&gt;&lt;td&gt;recommencer&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+F&lt;/b&gt;&lt;/td&gt;&lt;td&gt;chercher dans les exercices ; dans un lab : filtrer les événements&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Alt+Gauche, Alt+Droite&lt;/b&gt;&lt;/td&gt;&lt;td&gt;revenir en arrière ; ouvrir l&apos;exercice suivant&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+N, Ctrl+O&lt;/b&gt;&lt;/td&gt;&lt;td&gt;votre propre cluster : en construire un ; ouvrir ses fichiers&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Inser, F8, Ctrl+Maj+F&lt;/b&gt;&lt;/td&gt;&lt;td&gt;dans votre propre cluster : ajouter un nœud, aller à la remarque suivante, déclencher une alerte&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;C, F2, Ctrl+C, Ctrl+V, Ctrl+Z&lt;/b&gt;&lt;/td&gt;&lt;td&gt;dans votre cluster&#xa0;: ajouter une liaison, renommer, copier, coller un réplica, annuler&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;X, Ctrl+A&lt;/b&gt;&lt;/td&gt;&lt;td&gt;dans votre propre cluster : sélectionner une autre carte, toutes les cartes&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+S&lt;/b&gt;&lt;/td&gt;&lt;td&gt;enregistrer votre propre cluster comme dossier de lab&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;F5&lt;/b&gt;&lt;/td&gt;&lt;td&gt;présenter le lab au projecteur ; Espace ou une télécommande continue, N affiche les notes&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+T&lt;/b&gt;&lt;/td&gt;&lt;td&gt;clair ou sombre&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+D&lt;/b&gt;&lt;/td&gt;&lt;td&gt;tester le cluster : essayer chaque panne&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Maj+S&lt;/b&gt;&lt;/td&gt;&lt;td&gt;exporter le lab pour de vrais serveurs&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Alt+S, Ctrl+Alt+O&lt;/b&gt;&lt;/td&gt;&lt;td&gt;enregistrer l&apos;exécution ; ouvrir un enregistrement&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Alt+R&lt;/b&gt;&lt;/td&gt;&lt;td&gt;enregistrer un rapport sur l&apos;exécution&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Maj+O&lt;/b&gt;&lt;/td&gt;&lt;td&gt;ouvrir un dossier de fichiers de configuration ou de lab&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Maj+W&lt;/b&gt;&lt;/td&gt;&lt;td&gt;expliquer pourquoi des notifications ont été envoyées ou non&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Maj+L&lt;/b&gt;&lt;/td&gt;&lt;td&gt;expliquer des notifications à partir des journaux de vos propres Alertmanagers&lt;/td&gt;&lt;/tr&gt;&lt;/table&gt;</translation>
     </message>
 </context>
 <context>
@@ -17172,48 +17248,31 @@ HA Lab n&apos;a pas de police capable de les imprimer. Un rapport sous forme de 
 <context>
     <name>halab::app::BranchController</name>
     <message>
-        <source>You already have %1 runs. Delete one of them first.</source>
-        <translation>Il y a déjà %1 exécutions. Supprimez-en d&apos;abord une.</translation>
-    </message>
-    <message>
         <source>You are back at %1, and the cluster is exactly as it was. Do something else, then press “Continue”.</source>
         <translation>Vous êtes revenu à %1, et le cluster est exactement comme alors. Faites autre chose, puis cliquez sur « Continuer ».</translation>
     </message>
     <message>
-        <source>Recording</source>
-        <translation>Enregistrement</translation>
+        <source>Go on from %1?</source>
+        <translation>Continuer à partir de %1&#xa0;?</translation>
     </message>
     <message>
-        <source>“%1” is as you left it.</source>
-        <translation>« %1 » est comme vous l&apos;avez laissée.</translation>
+        <source>You lose everything that happened after this moment, including your own changes. To keep it, save a recording first.</source>
+        <translation>Vous perdez tout ce qui s&apos;est passé après ce moment, y compris vos modifications. Pour le conserver, sauvegardez d&apos;abord un enregistrement.</translation>
     </message>
     <message>
-        <source>Try it</source>
-        <translation>Essayer</translation>
+        <source>Go on from here</source>
+        <translation>Continuer d&apos;ici</translation>
+    </message>
+</context>
+<context>
+    <name>halab::app::BrowserWayCard</name>
+    <message>
+        <source>Open %1</source>
+        <translation>Ouvrir %1</translation>
     </message>
     <message>
-        <source>The lab&apos;s solution</source>
-        <translation>La solution du lab</translation>
-    </message>
-    <message>
-        <source>This run no longer contains the start of that step. Start the exercise over, then try again.</source>
-        <translation>Cette exécution ne contient plus le début de cette étape. Recommencez l&apos;exercice, puis réessayez.</translation>
-    </message>
-    <message>
-        <source>What if: %1</source>
-        <translation>Et si : %1</translation>
-    </message>
-    <message>
-        <source>This is what would have happened. You can compare both runs below.</source>
-        <translation>Voilà ce qui se serait passé. Vous pouvez comparer les deux exécutions ci-dessous.</translation>
-    </message>
-    <message>
-        <source>Try this in the simulated runtime?</source>
-        <translation>L&apos;essayer dans l&apos;environnement simulé&#xa0;?</translation>
-    </message>
-    <message>
-        <source>This run used real sockets and real time, so you cannot change its past. The lab plays the exercise again in the simulated runtime, first as it is and then with the change. You can compare both runs, and your result stays.</source>
-        <translation>Cette exécution a utilisé de vraies sockets et le temps réel&#xa0;: son passé ne peut pas être changé. Le lab rejoue l&apos;exercice dans l&apos;environnement simulé, d&apos;abord tel quel, puis avec le changement. Vous pouvez comparer les deux exécutions, et votre résultat reste.</translation>
+        <source>No browser could be started. Open %1 yourself.</source>
+        <translation>Aucun navigateur n&apos;a pu être lancé. Ouvrez %1 vous-même.</translation>
     </message>
 </context>
 <context>
@@ -17637,6 +17696,14 @@ Un clic masque cette série. Ctrl+clic affiche seulement celle-ci.</translation>
     <message>
         <source>Send it again…</source>
         <translation>Le renvoyer…</translation>
+    </message>
+    <message>
+        <source>phones: %1</source>
+        <translation>téléphones&#xa0;: %1</translation>
+    </message>
+    <message>
+        <source>No student has a seat yet. Phones: %1. Votes: %2.</source>
+        <translation>Aucun étudiant n&apos;a encore de place. Téléphones&#xa0;: %1. Votes&#xa0;: %2.</translation>
     </message>
 </context>
 <context>
@@ -20258,6 +20325,10 @@ Tirez ensuite du point d’un Prometheus vers un Alertmanager.</translation>
         <source>Light or dark</source>
         <translation>Clair ou sombre</translation>
     </message>
+    <message>
+        <source>By its number…</source>
+        <translation>Par son numéro…</translation>
+    </message>
 </context>
 <context>
     <name>halab::app::IncidentBoardView</name>
@@ -20535,6 +20606,10 @@ Tirez ensuite du point d’un Prometheus vers un Alertmanager.</translation>
     <message>
         <source>This challenge does not allow that.</source>
         <translation>Ce défi ne le permet pas.</translation>
+    </message>
+    <message>
+        <source>This run is too long to be replayed. Start over, then try again.</source>
+        <translation>Cette exécution est trop longue pour être rejouée. Recommencez, puis réessayez.</translation>
     </message>
 </context>
 <context>
@@ -20878,10 +20953,6 @@ Les durées se choisissent sur la page « Tous les exercices ».</translation>
     <message>
         <source>Your own cluster</source>
         <translation>Votre propre cluster</translation>
-    </message>
-    <message>
-        <source>Runs</source>
-        <translation>Exécutions</translation>
     </message>
     <message>
         <source>You lose the points of this attempt (%1) and the changes that you made in it. Your best score stays.</source>
@@ -21447,10 +21518,6 @@ Firing : alertes actuellement firing dans Prometheus.</translation>
         <translation>É&amp;vénements</translation>
     </message>
     <message>
-        <source>&amp;Runs of this lab</source>
-        <translation>Exéc&amp;utions de ce lab</translation>
-    </message>
-    <message>
         <source>Picture or &amp;table</source>
         <translation>Image ou &amp;tableau</translation>
     </message>
@@ -21744,10 +21811,6 @@ Firing : alertes actuellement firing dans Prometheus.</translation>
 <context>
     <name>halab::app::Navigation</name>
     <message>
-        <source>Forward cannot open this page again. Open it as you did before.</source>
-        <translation>« Suivant » ne peut pas rouvrir cette page. Ouvrez-la comme auparavant.</translation>
-    </message>
-    <message>
         <source>This address names a cluster or a lab that this tab does not have. Open its files again.</source>
         <translation>Cette adresse désigne un cluster ou un lab que cet onglet n’a pas. Rouvrez ses fichiers.</translation>
     </message>
@@ -21766,6 +21829,10 @@ Firing : alertes actuellement firing dans Prometheus.</translation>
     <message>
         <source>HA Lab</source>
         <translation>HA Lab</translation>
+    </message>
+    <message>
+        <source>This tab cannot open that page again by itself. Open it as you did before.</source>
+        <translation>Cet onglet ne peut pas rouvrir cette page tout seul. Ouvrez-la comme auparavant.</translation>
     </message>
 </context>
 <context>
@@ -22733,6 +22800,10 @@ Firing : alertes actuellement firing dans Prometheus.</translation>
         <source>First open the exercise that you want to save as slides.</source>
         <translation>Ouvrez d’abord l’exercice à enregistrer en diapositives.</translation>
     </message>
+    <message>
+        <source>The talk cannot be continued, because its labs are missing.</source>
+        <translation>L&apos;exposé ne peut pas reprendre, car ses labs sont introuvables.</translation>
+    </message>
 </context>
 <context>
     <name>halab::app::Presenter</name>
@@ -23346,128 +23417,6 @@ Firing : alertes actuellement firing dans Prometheus.</translation>
     </message>
 </context>
 <context>
-    <name>halab::app::Runs</name>
-    <message>
-        <source>First run</source>
-        <translation>Première exécution</translation>
-    </message>
-    <message>
-        <source>Run %1</source>
-        <translation>Exécution %1</translation>
-    </message>
-</context>
-<context>
-    <name>halab::app::RunsPage</name>
-    <message>
-        <source>%1 firing, %2 resolved, until %3</source>
-        <translation>%1 firing, %2 resolved, jusqu&apos;à %3</translation>
-    </message>
-    <message>
-        <source>Run it simulated…</source>
-        <translation>L&apos;exécuter en simulé…</translation>
-    </message>
-    <message>
-        <source>Runs of this lab</source>
-        <translation>Exécutions de ce lab</translation>
-    </message>
-    <message>
-        <source>Show this run</source>
-        <translation>Montrer cette exécution</translation>
-    </message>
-    <message>
-        <source>%1, shown now</source>
-        <translation>%1, affichée</translation>
-    </message>
-    <message>
-        <source>Run</source>
-        <translation>Exécution</translation>
-    </message>
-    <message>
-        <source>Time, %1 to %2</source>
-        <translation>Temps, %1 à %2</translation>
-    </message>
-    <message>
-        <source>from the beginning</source>
-        <translation>depuis le début</translation>
-    </message>
-    <message>
-        <source>lost</source>
-        <translation>perdu</translation>
-    </message>
-    <message>
-        <source>Only in</source>
-        <translation>Seulement dans</translation>
-    </message>
-    <message>
-        <source>What happened</source>
-        <translation>Ce qui s&apos;est passé</translation>
-    </message>
-    <message>
-        <source>Events in only one of the two runs</source>
-        <translation>Événements présents dans une seule des deux exécutions</translation>
-    </message>
-    <message>
-        <source>Show this run in all views. You can let it run on (Enter)</source>
-        <translation>Montrer cette exécution dans toutes les vues. Vous pouvez la continuer (Entrée)</translation>
-    </message>
-    <message>
-        <source>Rename this run (F2)</source>
-        <translation>Renommer cette exécution (F2)</translation>
-    </message>
-    <message>
-        <source>Rename…</source>
-        <translation>Renommer…</translation>
-    </message>
-    <message>
-        <source>Delete this run (Delete)</source>
-        <translation>Supprimer cette exécution (Suppr)</translation>
-    </message>
-    <message>
-        <source>This is the only run so far. To make another one, drag the time line back, press “Go on from here” and do something else. You can then compare both runs here.</source>
-        <translation>C&apos;est la seule exécution jusqu&apos;ici. Pour en créer une autre, ramenez la ligne de temps en arrière, cliquez sur « Continuer d&apos;ici » et faites autre chose. Vous pourrez alors comparer les deux ici.</translation>
-    </message>
-    <message>
-        <source>This run is on the screen</source>
-        <translation>Cette exécution est affichée</translation>
-    </message>
-    <message>
-        <source>Press Enter to show this run, or F2 to rename it</source>
-        <translation>Entrée affiche cette exécution, F2 la renomme</translation>
-    </message>
-    <message>
-        <source>Notifications</source>
-        <translation>Notifications</translation>
-    </message>
-    <message>
-        <source>branches off %1 at %2</source>
-        <translation>se sépare de %1 à %2</translation>
-    </message>
-    <message>
-        <source>restoring…</source>
-        <translation>restauration…</translation>
-    </message>
-    <message>
-        <source>Time</source>
-        <translation>Heure</translation>
-    </message>
-    <message>
-        <source>“%1” could not be restored. Your other runs are as you left them.</source>
-        <translation>« %1 » n&apos;a pas pu être restaurée. Vos autres exécutions sont comme vous les avez laissées.</translation>
-    </message>
-    <message>
-        <source>The lab is replaying “%1”. When it has finished, you see the differences here.</source>
-        <translation>Le lab rejoue « %1 ». Ensuite, vous verrez ici les différences.</translation>
-    </message>
-    <message>
-        <source>The comparison ends with the step “%1”.</source>
-        <translation>La comparaison s&apos;arrête avec l&apos;étape « %1 ».</translation>
-    </message>
-    <message>
-        <source>This lab uses real sockets and real time, so you cannot change its past. In the simulated runtime you can, and then compare both runs here.</source>
-        <translation>Ce lab utilise de vraies sockets et le temps réel&#xa0;: son passé ne peut pas être changé. Dans l&apos;environnement simulé, c&apos;est possible, et vous pouvez comparer les deux exécutions ici.</translation>
-    </message>
-</context>
-<context>
     <name>halab::app::SceneView</name>
     <message>
         <source>times are shortened</source>
@@ -23639,10 +23588,6 @@ Firing : alertes actuellement firing dans Prometheus.</translation>
     <message>
         <source>Seat %1, %2</source>
         <translation>Place %1, %2</translation>
-    </message>
-    <message>
-        <source>This student&apos;s HA Lab is too old to be watched. A newer version is needed.</source>
-        <translation>Le HA Lab de cet étudiant est trop ancien pour être regardé. Il faut une version plus récente.</translation>
     </message>
     <message>
         <source>This student has no lab open.</source>
@@ -24622,12 +24567,12 @@ Cliquez pour revoir</translation>
         <translation>Retour à la classe</translation>
     </message>
     <message>
-        <source>Your class of %1 was interrupted. Its seats and results are kept. Students: %2</source>
-        <translation>Votre classe de %1 a été interrompue. Ses places et ses résultats sont conservés. Étudiants : %2</translation>
-    </message>
-    <message>
         <source>Continue the class</source>
         <translation>Continuer la classe</translation>
+    </message>
+    <message>
+        <source>Your class of %1 was interrupted. Its results are kept.</source>
+        <translation>Votre classe du %1 a été interrompue. Ses résultats sont conservés.</translation>
     </message>
 </context>
 <context>
@@ -24658,11 +24603,7 @@ Cliquez pour revoir</translation>
     </message>
     <message>
         <source>Continue the class of %1?</source>
-        <translation>Continuer la classe de %1 ?</translation>
-    </message>
-    <message>
-        <source>HA Lab ended while this class was open. Its seats, points and results are still there. Students: %1</source>
-        <translation>HA Lab s’est arrêté alors que cette classe était ouverte. Les places, les points et les résultats sont toujours là. Étudiants : %1</translation>
+        <translation>Continuer la classe du %1 ?</translation>
     </message>
     <message>
         <source>Continue the class</source>
@@ -24681,10 +24622,6 @@ Cliquez pour revoir</translation>
         <translation>Tous les résultats que vous n’avez pas enregistrés seront supprimés. Pour les garder, cliquez d’abord sur « Enregistrer… ».</translation>
     </message>
     <message>
-        <source>Discard the interrupted class?</source>
-        <translation>Abandonner la classe interrompue ?</translation>
-    </message>
-    <message>
         <source>This deletes its seats and results.</source>
         <translation>Cela supprime ses places et ses résultats.</translation>
     </message>
@@ -24701,16 +24638,8 @@ Cliquez pour revoir</translation>
         <translation>Ouvrir sans envoyer</translation>
     </message>
     <message>
-        <source>Send it anyway</source>
-        <translation>L’envoyer quand même</translation>
-    </message>
-    <message>
         <source>“%1” cannot be sent to the students</source>
         <translation>Impossible d’envoyer « %1 » aux étudiants</translation>
-    </message>
-    <message>
-        <source>Send “%1” to the students?</source>
-        <translation>Envoyer « %1 » aux étudiants ?</translation>
     </message>
     <message>
         <source>If it is not sent, only students who have its folder can open it.</source>
@@ -24727,6 +24656,18 @@ Cliquez pour revoir</translation>
     <message>
         <source>Send it again</source>
         <translation>Le renvoyer</translation>
+    </message>
+    <message>
+        <source>HA Lab could not write a draft of the class, so save its results yourself. %1</source>
+        <translation>HA Lab n&apos;a pas pu écrire de brouillon de la classe. Enregistrez donc ses résultats vous-même. %1</translation>
+    </message>
+    <message>
+        <source>HA Lab ended while this class was open. Its results are kept, even if you open a new class.</source>
+        <translation>HA Lab s&apos;est arrêté alors que cette classe était ouverte. Ses résultats sont conservés, même si vous ouvrez une nouvelle classe.</translation>
+    </message>
+    <message>
+        <source>Discard the class of %1?</source>
+        <translation>Abandonner la classe du %1&#xa0;?</translation>
     </message>
 </context>
 <context>
@@ -24826,16 +24767,16 @@ Cliquez pour revoir</translation>
         <translation>Temps actuel du lab</translation>
     </message>
     <message>
-        <source>Go back to this moment and do something else. Both runs are kept (Ctrl+G)</source>
-        <translation>Revenir à ce moment et faire autre chose. Les deux exécutions sont conservées (Ctrl+G)</translation>
-    </message>
-    <message>
         <source>You can change the past only in a simulated lab. Click to run this lab simulated (Ctrl+G)</source>
         <translation>Le passé ne peut être changé que dans un lab simulé. Cliquez pour exécuter ce lab en simulé (Ctrl+G)</translation>
     </message>
     <message>
         <source>Run the lab from this moment and do something else. The recording does not change (Ctrl+G)</source>
         <translation>Exécuter le lab à partir de ce moment et faire autre chose. L&apos;enregistrement ne change pas (Ctrl+G)</translation>
+    </message>
+    <message>
+        <source>Go back to this moment and do something else (Ctrl+G)</source>
+        <translation>Revenir à ce moment et faire autre chose (Ctrl+G)</translation>
     </message>
 </context>
 <context>
@@ -25164,6 +25105,17 @@ Cliquez pour couper, rétablir ou ralentir le lien</translation>
     </message>
 </context>
 <context>
+    <name>halab::app::VoteCard</name>
+    <message>
+        <source>Question</source>
+        <translation>Question</translation>
+    </message>
+    <message>
+        <source>Votes</source>
+        <translation>Votes</translation>
+    </message>
+</context>
+<context>
     <name>halab::app::WallView</name>
     <message>
         <source>Join the class</source>
@@ -25319,12 +25271,12 @@ Cliquez pour couper, rétablir ou ralentir le lien</translation>
         <translation>Choisir l’archive de l’application web</translation>
     </message>
     <message>
-        <source>Archives (*.tar.gz)</source>
-        <translation>Archives (*.tar.gz)</translation>
-    </message>
-    <message>
         <source>Browsers can vote, but the exercises need an installed HA Lab or the web app. %1</source>
         <translation>Les navigateurs peuvent voter, mais les exercices demandent un HA Lab installé ou l’application web. %1</translation>
+    </message>
+    <message>
+        <source>Archives (*.zip)</source>
+        <translation>Archives (*.zip)</translation>
     </message>
 </context>
 <context>
@@ -25438,8 +25390,8 @@ Cliquez pour couper, rétablir ou ralentir le lien</translation>
         <translation>Un lien ne s&apos;exécute que dans l&apos;environnement simulé.</translation>
     </message>
     <message>
-        <source>The cluster starts again. You lose the changes that you have not saved.</source>
-        <translation>Le cluster redémarre. Vous perdez les modifications non enregistrées.</translation>
+        <source>The cluster starts again there. You keep your changes.</source>
+        <translation>Le cluster y redémarre. Vous gardez vos modifications.</translation>
     </message>
 </context>
 </TS>

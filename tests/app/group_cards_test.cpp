@@ -30,7 +30,7 @@ class GroupCardsTest : public QObject {
 private Q_SLOTS:
     void aGroupThatWaitsSaysHowLong()
     {
-        explain::DeliveryTracker told;
+        tracking::DeliveryTracker told;
         const auto created = sampleEvent("am-1", kind::groupCreated, groupFields({{"group_wait", 10.0}}));
         told.onEvent(created);
         const auto cards = groupCards(told, "am-1", created.at + std::chrono::seconds{4}, firstMoment());
@@ -42,7 +42,7 @@ private Q_SLOTS:
 
     void aNodeThatIsDownWaitsForNothing()
     {
-        explain::DeliveryTracker told;
+        tracking::DeliveryTracker told;
         const auto created = sampleEvent("am-1", kind::groupCreated, groupFields({{"group_wait", 10.0}}));
         told.onEvent(created);
         const auto isOver = [](const CardRow& row) { return row.mark != CardRow::Mark::Current && row.mark != CardRow::Mark::Todo; };
@@ -58,7 +58,7 @@ private Q_SLOTS:
 
     void theWaitForThePositionCountsDown()
     {
-        explain::DeliveryTracker told;
+        tracking::DeliveryTracker told;
         told.onEvent(sampleEvent("am-2", kind::groupFlush, groupFields()));
         const auto wait = sampleEvent("am-2", kind::notifyWait, groupFields({{"position", std::int64_t{1}}, {"wait", 15.0}}));
         told.onEvent(wait);
@@ -82,7 +82,7 @@ private Q_SLOTS:
     void peerEntryPromisesNoOutcome()
     {
         QFETCH(const int, secondsBeforeFlush);
-        explain::DeliveryTracker told;
+        tracking::DeliveryTracker told;
         const auto flush = sampleEvent("am-2", kind::groupFlush, groupFields({{"firing", std::int64_t{2}}}));
         auto entry =
             sampleEvent("am-2", kind::nflogMerged, groupFields({{"from", "am-1"}, {"firing", std::int64_t{1}}}));
@@ -113,7 +113,7 @@ private Q_SLOTS:
         QFETCH(QString, why);
         QFETCH(QString, chip);
         QFETCH(QString, lastRow);
-        explain::DeliveryTracker told;
+        tracking::DeliveryTracker told;
         told.onEvent(sampleEvent("am-1", kind::groupFlush, groupFields()));
         told.onEvent(sampleEvent("am-1", kind::decision, groupFields({{"outcome", outcome.toStdString()}}), why.toStdString(), "because"));
         const auto card = groupCards(told, "am-1", firstMoment(), firstMoment()).front();
@@ -141,7 +141,7 @@ private Q_SLOTS:
         QFETCH(QString, field);
         QFETCH(QString, value);
         QFETCH(QString, row);
-        explain::DeliveryTracker told;
+        tracking::DeliveryTracker told;
         told.onEvent(sampleEvent("am-1", kind::groupFlush, groupFields()));
         told.onEvent(sampleEvent("am-1", kind::decision,
             groupFields({{"outcome", std::string("skipped")}, {field.toStdString(), value.toStdString()}}), why.toStdString()));
@@ -153,7 +153,7 @@ private Q_SLOTS:
     void silencesHaveShortIds()
     {
         const std::string one = "5509fb51-0589-4806-9968-6c51bf2d59ab", other = "0224b7e2-0589-4806-9968-6c51bf2d59ab";
-        explain::DeliveryTracker told;
+        tracking::DeliveryTracker told;
         told.onEvent(sampleEvent("am-1", kind::groupFlush, groupFields()));
         told.onEvent(sampleEvent("am-1", kind::decision,
             groupFields({{"outcome", std::string("skipped")}, {"silences", one + "," + other}}), reason::silenced,
@@ -166,7 +166,7 @@ private Q_SLOTS:
 
     void retriesAreCounted()
     {
-        explain::DeliveryTracker told;
+        tracking::DeliveryTracker told;
         told.onEvent(sampleEvent("am-1", kind::groupFlush, groupFields()));
         for (std::int64_t attempt = 1; attempt <= 6; ++attempt) {
             told.onEvent(sampleEvent("am-1", kind::notificationSend, groupFields({{"integration", std::string("webhook[0]")}, {"attempt", attempt}})));
@@ -187,7 +187,7 @@ private Q_SLOTS:
 
     void eachIntegrationHasItsCard()
     {
-        explain::DeliveryTracker told;
+        tracking::DeliveryTracker told;
         told.onEvent(sampleEvent("am-1", kind::groupFlush, groupFields()));
         for (const auto* integration : {"slack[0]", "webhook[0]"})
             told.onEvent(sampleEvent("am-1", kind::decision,
@@ -201,7 +201,7 @@ private Q_SLOTS:
     /// There is time to read it, also where a flush follows the other.
     void aDecisionStaysUntilTheNextOneFalls()
     {
-        explain::DeliveryTracker told;
+        tracking::DeliveryTracker told;
         const auto flush = [&](const std::string& alerts = "a") {
             told.onEvent(sampleEvent("am-1", kind::groupFlush, groupFields({{"fingerprints", alerts}})));
         };
@@ -235,7 +235,7 @@ private Q_SLOTS:
 
     void aRestartedNodeRemembersNoGroup()
     {
-        explain::DeliveryTracker told;
+        tracking::DeliveryTracker told;
         told.onEvent(sampleEvent("am-1", kind::groupFlush, groupFields()));
         told.onEvent(sampleEvent("am-1", kind::nodeStarted, {}));
         QVERIFY(groupCards(told, "am-1", firstMoment(), firstMoment()).isEmpty());
@@ -243,7 +243,7 @@ private Q_SLOTS:
 
     void theLogTellsHowAnEntryCame()
     {
-        explain::DeliveryTracker told;
+        tracking::DeliveryTracker told;
         told.onEvent(sampleEvent("am-1", kind::nflogLogged, groupFields({{"firing", std::int64_t{1}}})));
         told.onEvent(sampleEvent("am-2", kind::nflogMerged, groupFields({{"from", std::string("am-1")}, {"firing", std::int64_t{1}}})));
         QCOMPARE(logCards(told, "am-1", firstMoment()).front().chip, QStringLiteral("own"));

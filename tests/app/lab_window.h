@@ -17,6 +17,7 @@
 #include "gui/shell/opening/run_files.h"
 #include "gui/shell/teaching.h"
 #include "gui/shell/window_pages.h"
+#include "common/drafts/draft_file.h"
 
 #include <QPushButton>
 #include <QSettings>
@@ -40,6 +41,9 @@ public:
         app::Theme::instance().apply(app::Theme::Mode::Light);
     }
 
+    /// If false, a new window first discards the classes that earlier tests have left open.
+    static inline bool offersInterruptedClasses = false;
+
     static QString labs() { return qEnvironmentVariable("HALAB_SOURCE_DIR", QStringLiteral(".")) + QStringLiteral("/labs"); }
 
     explicit LabWindow(QSize size = {1440, 900}, const QString& labsFolder = labs())
@@ -50,6 +54,9 @@ public:
             QSettings().setValue(details, true); // lesson_layout_test.cpp is about the view without them
         if (const auto everything = QStringLiteral("showEverything"); !QSettings().contains(everything))
             QSettings().setValue(everything, true); // calm_view_test.cpp is about the calm view
+        if (!offersInterruptedClasses)
+            for (const auto& draft : app::DraftFile::findAbandoned(app::DraftFile::Kind::Class))
+                draft->remove();
         m_window = std::make_unique<app::MainWindow>(labsFolder);
         m_window->drill().liveVerdict().setAutomatic(false); // for tests that ask for it, because it takes all cores
         // tests/manual/pictures.sh takes the README's pictures on loopback.

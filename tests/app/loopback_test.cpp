@@ -2,11 +2,12 @@
 // a step.
 
 #include "app/lab_window.h"
-#include "app/panes/runs_page_helpers.h"
+#include "gui/kit/widgets/wrap_label.h"
 #include "gui/teach/classroom/class_host.h"
 #include "gui/teach/classroom/student/student_session.h"
 #include "gui/workspace/panes/bottom_pane.h"
 #include "gui/workspace/panes/rewind_controller.h"
+#include "gui/workspace/runs/variations.h"
 #include "support/real_time.h"
 
 #include <QClipboard>
@@ -137,43 +138,33 @@ private Q_SLOTS:
         }),
             student.story());
         QCOMPARE(lab.window().findChild<QToolButton*>(QStringLiteral("badge"))->text(), QStringLiteral("SIMULATED"));
-        lab.page().bottomPane()->showPage(QStringLiteral("runs"));
-        lab.pictures(QStringLiteral("runs-alone"));
     }
 
     void runsWhatIfFork_data() { addRuntimeRows(); }
 
-    /// Finishes an exercise and starts one of its “What if” variations. If the lab runs on real sockets, the student
-    /// must first confirm the switch to the simulation.
+    /// A “What if” is the same variation in every runtime, also with Details on, and leaves the student's run alone.
     void runsWhatIfFork()
     {
         QFETCH(QString, runtime);
-        const bool simulated = runtime == u"simulated";
         LabWindow lab;
-        if (!simulated)
+        if (runtime == u"loopback")
             lab.useLoopback();
         Student student(lab.window());
         lab.window().openLab(QStringLiteral("lose-one-prometheus"), QStringLiteral("classroom"), 10);
         QVERIFY2(student.getsSolvedUpTo(QStringLiteral("finished")), student.story());
         auto* fork = student.find<QPushButton>(QStringLiteral("fork:0"));
         QVERIFY(fork);
-        lab.pictures(QStringLiteral("runs-forks"));
+        lab.page().setDetails(true);
+        const auto before = student.snapshot();
         student.click(fork);
-        if (!simulated) {
-            auto* question = lab.window().findChild<QMessageBox*>(QStringLiteral("question"));
-            QVERIFY(question);
-            student.click(question->findChild<QPushButton*>(QStringLiteral("yes")));
-        }
-        const auto& runs = lab.page().branching()->runs();
-        const auto isBack = [&] { return runs.count() == 2 && runs.restoreState() == Runs::RestoreState::Ready; };
-        QVERIFY(student.waitFor([&] { return isBack() || test::showsInvalidRunComparison(student); }));
-        const auto sentence = test::runComparisonText(student);
-        QVERIFY2(!test::showsInvalidRunComparison(student), qPrintable(sentence));
-        QCOMPARE(lab.page().bottomPane()->currentPage(), QStringLiteral("runs"));
-        QVERIFY(std::ranges::count(runs.at(1).marks, RunMark::Kind::Notification, &RunMark::kind) >= 2);
-        QVERIFY2(lab.page().branching()->page()->differenceTable()->rowCount() > 1, qPrintable(sentence));
-        QVERIFY2(sentence.endsWith(QStringLiteral("ends with the step “Stop one Prometheus”.")), qPrintable(sentence));
-        lab.pictures(simulated ? QStringLiteral("runs-what-if") : QStringLiteral("runs-what-if-real"));
+        QVERIFY(student.waitFor([&] { return lab.page().variations()->view() != nullptr; }));
+        student.click(student.find(QStringLiteral("variationPlay")));
+        const auto* summary = student.find<WrapLabel>(QStringLiteral("variationSummary"));
+        QVERIFY(summary);
+        QVERIFY2(summary->text().startsWith(u"2 notifications"), qPrintable(summary->text()));
+        lab.pictures(QStringLiteral("what-if-") + runtime);
+        QVERIFY(student.snapshot()->startedAt == before->startedAt && student.snapshot()->guide.finished);
+        QCOMPARE(student.snapshot()->runtime, runtime.toStdString());
     }
 
     void retryRestoresStateAtStepStart_data() { addRuntimeRows(); }
@@ -230,7 +221,6 @@ private Q_SLOTS:
         QVERIFY(!hasLostPoints);
         QCOMPARE(student.snapshot()->guide.score, score);
         QVERIFY(!controller.isPaused());
-        QCOMPARE(lab.page().branching()->runs().count(), 1);
         const auto now = student.snapshot()->now;
         QVERIFY(student.waitFor([&] { return student.snapshot()->now > now + std::chrono::seconds{1}; }));
         lab.pictures(QStringLiteral("step-again-") + runtime);

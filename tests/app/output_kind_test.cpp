@@ -1,15 +1,18 @@
 // Tests that each kind of file that only the window saves replaces an earlier one, and no file of another kind.
 
 #include "base/workbook.h"
+#include "base/zip.h"
 #include "classroom/results.h"
-#include "common/output_file.h"
+#include "common/output/output_file.h"
 #include "gui/learn/course/course_progress.h"
 #include "host/disk.h"
 #include "lab/silence_file.h"
 #include "share/link_text.h"
 #include "support/registry.h"
 
+#include <QBuffer>
 #include <QFileInfo>
+#include <QImage>
 #include <QTemporaryDir>
 #include <QTest>
 
@@ -27,6 +30,8 @@ private Q_SLOTS:
             {OutputKind::Progress, toJson(CourseProgress())}, {OutputKind::Silences, lab::exportSilences("[]").value()},
             {OutputKind::Silences, lab::exportSilences(R"([{"id":"a","matchers":[]}])").value()},
             {OutputKind::ResultsCsv, classroom::formatResultsCsv(classroom::Roster({}, [] { return "ticket"; }))},
+            {OutputKind::ResultsCsv, // as release 1.6 wrote it
+                "seat,name,exercise,steps done,steps,points,minutes,hints taken,hints sent\r\n"},
             {OutputKind::Workbook, makeXlsxWorkbook({{"Seats", {"name"}, {}}})}};
         for (const auto& [oldKind, oldBytes] : samples)
             for (const auto& [newKind, newBytes] : samples) {
@@ -38,6 +43,23 @@ private Q_SLOTS:
                 QCOMPARE(several.has_value(), newKind == oldKind);
                 QCOMPARE(QFileInfo::exists(folder.filePath("file2")), newKind == oldKind);
             }
+    }
+
+    static void refusesTheSameFormatFromOtherPrograms()
+    {
+        QImage image(1, 1, QImage::Format_RGB32);
+        image.fill(Qt::black);
+        QBuffer png;
+        QVERIFY(image.save(&png, "PNG"));
+        const std::string editedProperties =
+            "<dc:creator>HA Lab</dc:creator><cp:lastModifiedBy>Ann</cp:lastModifiedBy>";
+        const std::vector<std::pair<OutputKind, std::string>> samples{{OutputKind::Png, png.data().toStdString()},
+            {OutputKind::Workbook, makeZipArchive({{"xl/workbook.xml", "<workbook/>"}})},
+            {OutputKind::Workbook, makeZipArchive({{"xl/workbook.xml", ""}, {"docProps/core.xml", editedProperties}})},
+            {OutputKind::Patch, "--- a/x\n+++ b/x\n"}, {OutputKind::ResultsCsv, "seat,name,exercise,grade\n"},
+            {OutputKind::Html, "<!DOCTYPE html>default-src 'none'; img-src data:; style-src 'unsafe-inline'"}};
+        for (const auto& [kind, bytes] : samples)
+            QVERIFY2(!isEarlierOutput(kind, bytes), bytes.c_str());
     }
 };
 

@@ -2,7 +2,7 @@
 // cleanup of temporary folders.
 
 #include "app/waiting.h"
-#include "common/output_file.h"
+#include "common/output/output_file.h"
 #include "support/real_time.h"
 
 #include <QDir>
@@ -120,7 +120,7 @@ steps:
     /// link.
     void replacesReportAtomically()
     {
-        const QByteArray old = "<testsuites/>\n";
+        const QByteArray old = "<testsuites name=\"halab grade\"/>\n";
         write(QStringLiteral("report.xml"), old);
         const QString grade = QStringLiteral("$HALAB grade silence-sync --runtime=simulated --junit ");
         auto full = runShell(QStringLiteral("trap '' XFSZ; ulimit -f 0; ") + grade + QStringLiteral("report.xml"));
@@ -175,7 +175,7 @@ steps:
     {
         const auto path = m_workDir.filePath(QStringLiteral("rights.xml")).toStdString();
         const auto mask = ::umask(027);
-        QVERIFY(app::writeOutputFile(path, app::OutputKind::JUnit, "<testsuites/>").has_value());
+        QVERIFY(app::writeOutputFile(path, app::OutputKind::JUnit, "<testsuites name=\"halab grade\"/>").has_value());
         ::umask(mask);
         struct stat fileStat { };
         QVERIFY(::stat(path.c_str(), &fileStat) == 0);

@@ -37,7 +37,7 @@ class SentCardsTest : public QObject {
 private Q_SLOTS:
     void aRequestWaitsForItsAnswer()
     {
-        explain::DeliveryTracker told;
+        tracking::DeliveryTracker told;
         told.onEvent(sampleEvent("am-1", kind::notificationSend, sentFields(1)));
         told.onEvent(sampleEvent("am-1", kind::notificationRequest, sentRequest("{\"channel\":\"#c\"}")));
         auto card = sentCards(told, "am-1", {}).front();
@@ -50,7 +50,7 @@ private Q_SLOTS:
 
     void everyAttemptIsThere()
     {
-        explain::DeliveryTracker told;
+        tracking::DeliveryTracker told;
         for (std::int64_t attempt = 1; attempt <= 2; ++attempt) {
             told.onEvent(sampleEvent("am-1", kind::notificationSend, sentFields(attempt)));
             told.onEvent(sampleEvent("am-1", kind::notificationRequest, sentRequest("{}")));
@@ -69,7 +69,7 @@ private Q_SLOTS:
     /// Two integrations send at the same time; each answer belongs to its own request.
     void answersFindTheirRequests()
     {
-        explain::DeliveryTracker told;
+        tracking::DeliveryTracker told;
         auto other = sentRequest("{}");
         other[2].second = std::string("webhook[0]");
         told.onEvent(sampleEvent("am-1", kind::notificationRequest, sentRequest("{}")));
@@ -84,7 +84,7 @@ private Q_SLOTS:
 
     void anotherNodeHasItsOwn()
     {
-        explain::DeliveryTracker told;
+        tracking::DeliveryTracker told;
         told.onEvent(sampleEvent("am-1", kind::notificationRequest, sentRequest("{}")));
         QVERIFY(sentCards(told, "am-2", {}).isEmpty());
         told.onEvent(sampleEvent("am-1", kind::nodeStarted, {}));
@@ -93,10 +93,10 @@ private Q_SLOTS:
 
     void onlyTheLastAreKept()
     {
-        explain::DeliveryTracker told;
-        for (std::size_t i = 0; i < explain::DeliveryTracker::retainedAttemptsMax + 10; ++i)
+        tracking::DeliveryTracker told;
+        for (std::size_t i = 0; i < tracking::DeliveryTracker::retainedAttemptsMax + 10; ++i)
             told.onEvent(sampleEvent("am-1", kind::notificationRequest, sentRequest("{}")));
-        QCOMPARE(sentCards(told, "am-1", {}).size(), int(explain::DeliveryTracker::retainedAttemptsMax));
+        QCOMPARE(sentCards(told, "am-1", {}).size(), int(tracking::DeliveryTracker::retainedAttemptsMax));
     }
 
     void jsonKeepsTheOrderOfItsKeys_data()

@@ -2,6 +2,7 @@
 
 #include "app/lab_window.h"
 #include "app/user_config_folder.h"
+#include "common/labs/temporary_lab_folder.h"
 #include "gui/inspector/configuration/configuration_page.h"
 #include "gui/inspector/configuration/file_editor.h"
 #include "gui/inspector/configuration/flag_list.h"
@@ -9,7 +10,6 @@
 #include "gui/operate/export/annotated_file_view.h"
 #include "gui/operate/export/export_page.h"
 #include "gui/operate/export/pair_list.h"
-#include "gui/shell/opening/temporary_lab_folder.h"
 #include "support/registry.h"
 
 #include <QFileDialog>

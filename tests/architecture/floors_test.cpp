@@ -40,29 +40,30 @@ private Q_SLOTS:
         QTest::addColumn<QString>("path");
         QTest::addColumn<QString>("text");
         const auto row = [](const char* path, const char* text) { QTest::newRow(text) << path << text; };
-        row("engine/base/x.cpp", "#include \"host/clock.h\"");
-        row("engine/tsdb/x.cpp", "#include \"promql/engine.h\"");
-        row("engine/tsdb/x.cpp", "  #  include <a>\n#include \"memberlist/wire.h\"");
-        row("engine/prometheus/x.cpp", "#include \"alertmanager/server.h\"");
-        row("engine/alertmanager/x/y.h", "#include \"lab/session.h\"");
-        row("engine/lab/x.cpp", "#include \"app/gui/shell.h\"");
-        row("engine/model/x.cpp", "#include <QString>");
-        row("engine/lab/x.cpp", "#include <QtWidgets/QLabel>");
-        row("engine/base/x.cpp", "#include <QWidget>");
-        row("engine/base/json.cpp", "#include <yaml.h>");
-        row("engine/promql/x.cpp", "#include <re2/re2.h>");
-        row("engine/alertmanager/x.cpp", "#include <boost/beast.hpp>");
-        row("engine/tsdb/x.cpp", "#include <fstream>");
-        row("engine/tsdb/x.cpp", "auto t = std::chrono::system_clock::now();");
-        row("engine/memberlist/x.cpp", "const int r = std::rand();");
-        row("engine/memberlist/x.cpp", "f(1); std::random_device d;");
-        row("engine/receiver/x.cpp", "QTcpSocket socket;");
-        row("engine/prometheus/x.cpp", "const int fd = ::socket(AF_INET, 0, 0);");
-        row("engine/host/simulated/x.cpp", "std::this_thread::sleep_for(1s);");
-        row("engine/lab/x.cpp", "FILE* f = fopen(\"x\", \"r\");");
-        row("engine/lab/x.cpp", "const char q = '\"'; QTimer timer; const char p = '\"';");
-        row("engine/lab/x.cpp", "const int n = 1'000; QTimer timer; const int m = 1'000;");
-        row("engine/unheard_of/x.cpp", "int i;");
+        row("engine/core/base/x.cpp", "#include \"host/clock.h\"");
+        row("engine/servers/tsdb/x.cpp", "#include \"promql/engine.h\"");
+        row("engine/servers/tsdb/x.cpp", "  #  include <a>\n#include \"memberlist/wire.h\"");
+        row("engine/servers/prometheus/x.cpp", "#include \"alertmanager/server.h\"");
+        row("engine/servers/alertmanager/x/y.h", "#include \"lab/session.h\"");
+        row("engine/labs/lab/x.cpp", "#include \"app/gui/shell.h\"");
+        row("engine/servers/model/x.cpp", "#include <QString>");
+        row("engine/labs/lab/x.cpp", "#include <QtWidgets/QLabel>");
+        row("engine/core/base/x.cpp", "#include <QWidget>");
+        row("engine/core/base/json.cpp", "#include <yaml.h>");
+        row("engine/servers/promql/x.cpp", "#include <re2/re2.h>");
+        row("engine/servers/alertmanager/x.cpp", "#include <boost/beast.hpp>");
+        row("engine/servers/tsdb/x.cpp", "#include <fstream>");
+        row("engine/servers/tsdb/x.cpp", "auto t = std::chrono::system_clock::now();");
+        row("engine/servers/memberlist/x.cpp", "const int r = std::rand();");
+        row("engine/servers/memberlist/x.cpp", "f(1); std::random_device d;");
+        row("engine/servers/receiver/x.cpp", "QTcpSocket socket;");
+        row("engine/servers/prometheus/x.cpp", "const int fd = ::socket(AF_INET, 0, 0);");
+        row("engine/core/host/simulated/x.cpp", "std::this_thread::sleep_for(1s);");
+        row("engine/labs/lab/x.cpp", "FILE* f = fopen(\"x\", \"r\");");
+        row("engine/labs/lab/x.cpp", "const char q = '\"'; QTimer timer; const char p = '\"';");
+        row("engine/labs/lab/x.cpp", "const int n = 1'000; QTimer timer; const int m = 1'000;");
+        row("engine/labs/lab/x.cpp", "#include \"lint/lab_linter.h\"");
+        row("engine/core/unheard_of/x.cpp", "int i;");
         row("app/gui/session/x.cpp", "#include \"gui/shell/main_window.h\"");
         row("app/gui/views/topology/x.cpp", "#include \"gui/views/events/event_model.h\"");
         row("app/gui/kit/platform/x.cpp", "#include \"gui/session/lab_controller.h\"");
@@ -70,11 +71,11 @@ private Q_SLOTS:
         row("app/gui/inspector/pages/x.cpp", "const auto path = QFileDialog::getOpenFileName(this);");
         row("app/gui/session/x.cpp", "#ifdef __EMSCRIPTEN__");
         row("app/unheard_of/x.cpp", "int i;\n#include \"gui/kit/theme/theme.h\"");
-        row("engine/exercise/x.cpp", "#include \"cluster/nodes/fleet.h\"");
-        row("engine/lab/session.h", "#include \"lab/live/lab_session.h\"");
-        row("engine/deploy/sources/x.cpp", "#include \"lint/deployment_view.h\"");
-        row("engine/alertmanager/config/x.cpp", "#include \"alertmanager/server.h\"");
-        row("engine/prometheus/scrape/x.cpp", "#include \"prometheus/api/api.h\"");
+        row("engine/labs/exercise/x.cpp", "#include \"cluster/nodes/fleet.h\"");
+        row("engine/labs/lab/session.h", "#include \"lab/live/lab_session.h\"");
+        row("engine/deployments/deploy/sources/x.cpp", "#include \"lint/deployment_view.h\"");
+        row("engine/servers/alertmanager/config/x.cpp", "#include \"alertmanager/server.h\"");
+        row("engine/servers/prometheus/scrape/x.cpp", "#include \"prometheus/api/api.h\"");
     }
 
     void plantedViolationsAreFound()
@@ -89,18 +90,18 @@ private Q_SLOTS:
         QTest::addColumn<QString>("path");
         QTest::addColumn<QString>("text");
         const auto row = [](const char* path, const char* text) { QTest::newRow(text) << path << text; };
-        row("engine/promql/x.cpp", "#include \"tsdb/head.h\"");
+        row("engine/servers/promql/x.cpp", "#include \"tsdb/head.h\"");
         row("app/gui/shell/x.cpp", "#include \"gui/session/lab_controller.h\"\n#include \"gui/shell/home_page.h\"");
-        row("engine/alertmanager/server.cpp", "#include \"alertmanager/server.h\"\n#include \"alertmanager/api/api.h\"");
-        row("engine/cluster/nodes/x.cpp", "#include \"prometheus/server.h\"\n#include <vector>");
-        row("engine/host/loopback/x.cpp", "#include <QTcpSocket>\nQTimer timer; auto t = std::chrono::steady_clock::now();");
-        row("engine/base/json.cpp", "#include <QJsonDocument>");
+        row("engine/servers/alertmanager/server.cpp", "#include \"alertmanager/server.h\"\n#include \"alertmanager/api/api.h\"");
+        row("engine/labs/cluster/nodes/x.cpp", "#include \"prometheus/server.h\"\n#include <vector>");
+        row("engine/core/host/loopback/x.cpp", "#include <QTcpSocket>\nQTimer timer; auto t = std::chrono::steady_clock::now();");
+        row("engine/core/base/json.cpp", "#include <QJsonDocument>");
         row("app/main.cpp", "#include <QApplication>\nQFile f;");
         row("app/gui/kit/platform/desktop/x.cpp", "auto* dialog = new QFileDialog(parent);");
         row("app/gui/inspector/pages/x.cpp", "dialog->open(); menu->popup(at);");
-        row("engine/tsdb/x.cpp", "// no QTimer here\n/* std::rand()\n fopen */ const char* t = \"QTcpSocket \\\" fopen\";");
-        row("engine/tsdb/x.cpp", "const char* t = R\"x(QTimer \" fopen )\" QFile)x\"; const char q = '\"'; int n = 1'000;");
-        row("engine/tsdb/x.cpp", "auto f = std::bind(g); struct QFileLike {}; int my_fopen = 0;");
+        row("engine/servers/tsdb/x.cpp", "// no QTimer here\n/* std::rand()\n fopen */ const char* t = \"QTcpSocket \\\" fopen\";");
+        row("engine/servers/tsdb/x.cpp", "const char* t = R\"x(QTimer \" fopen )\" QFile)x\"; const char q = '\"'; int n = 1'000;");
+        row("engine/servers/tsdb/x.cpp", "auto f = std::bind(g); struct QFileLike {}; int my_fopen = 0;");
     }
 
     void whatIsAllowedIsNotReported()
@@ -113,7 +114,7 @@ private Q_SLOTS:
 
     void placesAreGivenByLine()
     {
-        const auto violations = checkSource("engine/tsdb/x.cpp", "/* a\n b */\nint i;\nQTimer t;\n");
+        const auto violations = checkSource("engine/servers/tsdb/x.cpp", "/* a\n b */\nint i;\nQTimer t;\n");
         QCOMPARE(violations.size(), 1U);
         QCOMPARE(violations[0].line, 4);
     }

@@ -89,7 +89,8 @@ private Q_SLOTS:
                     << marked_texts::findMarkedTexts(QString::fromUtf8(marked_texts::readFileBytes(path)));
             }
         }
-        QVERIFY(!m_markedTexts.value("app/gui/shell").isEmpty() && !m_markedTexts.value("engine/observe").isEmpty());
+        QVERIFY(!m_markedTexts.value("app/gui/shell").isEmpty() &&
+            !m_markedTexts.value("engine/deployments/observe").isEmpty());
     }
 
     void tsFileContainsEveryMarkedText_data()

@@ -12,7 +12,7 @@ namespace {
 /// The layers of one module, lowest first. A layer lists subfolders and the stems of top-level files. Entries of the
 /// same layer must not include each other.
 struct ModuleLayers {
-    std::string_view folder; ///< The module's folder, relative to the source root, such as "engine/lab/".
+    std::string_view folder; ///< The module's folder, relative to the source root, such as "engine/labs/lab/".
     std::string_view includePrefix; ///< The prefix of the module's headers in include directives, such as "lab/".
     std::vector<std::vector<std::string_view>> layers;
 };
@@ -34,17 +34,17 @@ const std::vector<ModuleLayers>& layeredModules()
         {"app/gui/teach/", "gui/teach/", {{"present"}, {"classroom"}}},
         {"app/gui/operate/", "gui/operate/",
             {{"verdict"}, {"cluster", "drill", "export", "watching", "sharing"}, {"pair"}, {"editor"}}},
-        {"engine/cluster/", "cluster/", {{"nodes"}, {"design", "picture"}}},
-        {"engine/lab/", "lab/",
+        {"engine/labs/cluster/", "cluster/", {{"nodes"}, {"design", "picture"}}},
+        {"engine/labs/lab/", "lab/",
             {{"silence_file", "silence_request", "action_wording", "design_state"}, {"evidence", "saved_run"},
                 {"session", "prepared_run"}, {"loading"}, {"predicates"}, {"checks"}, {"words"}, {"runner"},
                 {"journal", "demo"}, {"recording", "pilot"}, {"live"}}},
-        {"engine/deploy/", "deploy/",
+        {"engine/deployments/deploy/", "deploy/",
             {{"annotated_line", "image_user", "kubernetes_workload", "paths", "yaml_block"},
                 {"yaml_editor", "gaps", "pair_files"}, {"placeholders", "platform_settings", "fields"}, {"deployment"},
                 {"upstream_releases"}, {"sources"}, {"setups"}, {"pair_discovery"},
                 {"referenced_files", "collect", "document", "list_gaps", "secrets", "unread_files"}, {"editing"}}},
-        {"engine/alertmanager/", "alertmanager/",
+        {"engine/servers/alertmanager/", "alertmanager/",
             {
                 {"traits", "defaults", "alert", "external_url", "record_wire", "timeinterval"},
                 {"config", "template", "json", "records", "record_text", "alert_log", "fingerprint_list"},
@@ -57,7 +57,7 @@ const std::vector<ModuleLayers>& layeredModules()
                 {"held_alerts"},
                 {"server"},
             }},
-        {"engine/prometheus/", "prometheus/",
+        {"engine/servers/prometheus/", "prometheus/",
             {
                 {"traits", "target_url"},
                 {"error_explanation", "ticker", "relabel", "template", "result_json"},

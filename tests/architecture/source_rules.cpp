@@ -17,10 +17,14 @@ namespace {
     };
 
     /// From the ground up. Folders of one floor do not know each other, but for the exceptions.
-    constexpr std::array<Folder, 31> folders{{{"base", 0}, {"host", 1}, {"kubernetes", 1}, {"redact", 1}, {"model", 2}, {"exposition", 3}, {"gotemplate", 3}, {"tsdb", 3},
-        {"promql", 3}, {"memberlist", 3}, {"classroom", 3}, {"receiver", 4}, {"prometheus", 4}, {"alertmanager", 4}, {"explain", 5}, {"exercise", 5},
-        {"settings", 5}, {"cluster", 6}, {"routetest", 6}, {"drill", 7}, {"deploy", 7}, {"lint", 8}, {"export", 9}, {"lab", 9}, {"share", 10},
-        {"convert", 10}, {"rootcause", 11}, {"export_trial", 12}, {"pairing", 12}, {"observe", 12}, {"app", 13}}};
+    constexpr Folder folders[] = {
+        {"base", 0}, {"host", 1}, {"kubernetes", 1}, {"redact", 1},
+        {"model", 2}, {"exposition", 3}, {"gotemplate", 3}, {"tsdb", 3}, {"promql", 3}, {"memberlist", 3},
+        {"receiver", 4}, {"prometheus", 4}, {"alertmanager", 4},
+        {"classroom", 5}, {"exercise", 5}, {"settings", 5}, {"tracking", 6}, {"explain", 7}, {"cluster", 8}, {"drill", 9},
+        {"lab", 10}, {"share", 11},
+        {"routetest", 12}, {"deploy", 12}, {"lint", 13}, {"export", 14}, {"convert", 15}, {"verdict", 16}, {"pairing", 17}, {"observe", 17},
+        {"app", 18}};
 
     /// PromQL evaluates over the head, as in the original.
     constexpr std::array<std::pair<std::string_view, std::string_view>, 1> sameFloor{{{"promql", "tsdb"}}};
@@ -35,23 +39,23 @@ namespace {
     {
         static const std::vector<ConfinedHeader> headers{
             {"boost/", {}},
-            {"yaml-cpp/", {"engine/base/yaml_lab_syntax.cpp"}},
-            {"yaml.h", {"engine/base/yaml_syntax.cpp"}},
-            {"re2/", {"engine/base/regex.cpp"}},
-            {"zlib.h", {"engine/base/"}},
-            {"zip.h", {"engine/base/unzip.cpp"}},
-            {"xxhash.h", {"engine/base/"}},
-            {"google/protobuf/", {"engine/alertmanager/"}},
-            {"msgpack", {"engine/memberlist/"}},
-            {"sys/socket.h", {"engine/host/loopback/", "engine/host/tls/session.cpp"}}, // a pair within the process, for QSslSocket
-            {"netinet/", {"engine/host/loopback/"}},
-            {"arpa/", {"engine/host/loopback/", "engine/host/address.cpp"}}, // address.cpp: only to read and write text
-            {"unistd.h", {"engine/host/loopback/", "engine/host/tls/session.cpp", "engine/lab/", "app/"}},
-            {"fstream", {"engine/host/loopback/", "engine/host/browser/"}},
-            {"filesystem", {"engine/host/loopback/", "app/"}},
-            {"random", {"engine/host/"}},
-            {"thread", {"engine/host/loopback/", "engine/host/aside.cpp", "engine/lab/", "app/"}},
-            {"crypt.h", {"engine/host/web/bcrypt.cpp"}},
+            {"yaml-cpp/", {"engine/core/base/yaml_lab_syntax.cpp"}},
+            {"yaml.h", {"engine/core/base/yaml_syntax.cpp"}},
+            {"re2/", {"engine/core/base/regex.cpp"}},
+            {"zlib.h", {"engine/core/base/"}},
+            {"zip.h", {"engine/core/base/unzip.cpp", "engine/core/base/zip.cpp"}},
+            {"xxhash.h", {"engine/core/base/"}},
+            {"google/protobuf/", {"engine/servers/alertmanager/"}},
+            {"msgpack", {"engine/servers/memberlist/"}},
+            {"sys/socket.h", {"engine/core/host/loopback/", "engine/core/host/tls/session.cpp"}}, // a pair within the process, for QSslSocket
+            {"netinet/", {"engine/core/host/loopback/"}},
+            {"arpa/", {"engine/core/host/loopback/", "engine/core/host/address.cpp"}}, // address.cpp: only to read and write text
+            {"unistd.h", {"engine/core/host/loopback/", "engine/core/host/tls/session.cpp", "engine/labs/lab/", "app/"}},
+            {"fstream", {"engine/core/host/loopback/", "engine/core/host/browser/"}},
+            {"filesystem", {"engine/core/host/loopback/", "app/"}},
+            {"random", {"engine/core/host/"}},
+            {"thread", {"engine/core/host/loopback/", "engine/core/host/aside.cpp", "engine/labs/lab/", "app/"}},
+            {"crypt.h", {"engine/core/host/web/bcrypt.cpp"}},
         };
         return headers;
     }
@@ -81,11 +85,11 @@ namespace {
 
     std::optional<int> floorOf(std::string_view folder)
     {
-        const auto* found = std::find_if(folders.begin(), folders.end(), [&](const Folder& f) { return f.name == folder; });
-        return found == folders.end() ? std::nullopt : std::optional(found->floor);
+        const auto* found = std::ranges::find(folders, folder, &Folder::name);
+        return found == std::end(folders) ? std::nullopt : std::optional(found->floor);
     }
 
-    /// "engine/tsdb/head.cpp" → "tsdb"; "app/main.cpp" → "app".
+    /// "engine/servers/tsdb/head.cpp" → "tsdb"; "app/main.cpp" → "app".
     std::string_view folderOf(std::string_view path)
     {
         if (path.starts_with("app/"))
@@ -93,6 +97,7 @@ namespace {
         if (!path.starts_with("engine/"))
             return {};
         path.remove_prefix(7);
+        path.remove_prefix(path.find('/') + 1);
         return path.substr(0, path.find('/'));
     }
 
@@ -202,7 +207,7 @@ namespace {
         if (auto broken = checkFloor(folder, header); !broken.empty())
             return broken;
         // host/tls: the handshake and the records are QSslSocket's; its header tls.h names no Qt.
-        const std::vector<std::string_view> qtPlaces{"engine/base/", "engine/host/loopback/", "engine/host/tls/", "app/"};
+        const std::vector<std::string_view> qtPlaces{"engine/core/base/", "engine/core/host/loopback/", "engine/core/host/tls/", "app/"};
         if (isQtHeader(header) && !startsWithAny(path, qtPlaces))
             return "Qt header " + std::string(header) + " outside base, host/loopback, host/tls and app";
         const bool isWindow = header.starts_with("QtWidgets") || header.starts_with("QtCharts") || header == "QWidget"
@@ -220,8 +225,8 @@ namespace {
 std::vector<Violation> checkSource(std::string_view path, std::string_view text)
 {
     const auto folder = folderOf(path);
-    const bool isOutside = folder == "app" || path.starts_with("engine/host/loopback/") ||
-        path.starts_with("engine/host/browser/") || path == "engine/host/aside.cpp";
+    const bool isOutside = folder == "app" || path.starts_with("engine/core/host/loopback/") ||
+        path.starts_with("engine/core/host/browser/") || path == "engine/core/host/aside.cpp";
     std::vector<Violation> violations;
     if (!floorOf(folder))
         violations.push_back({std::string(path), 1, "folder " + std::string(folder) + " has no floor"});

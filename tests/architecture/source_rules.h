@@ -10,7 +10,7 @@
 namespace halab::test {
 
 struct Violation {
-    std::string file; ///< from the project's folder, e.g. "engine/tsdb/head.cpp"
+    std::string file; ///< from the project's folder, e.g. "engine/servers/tsdb/head.cpp"
     int line = 0;     ///< from 1
     std::string what;
 };

@@ -29,7 +29,8 @@ const std::vector<RestrictedApi>& restrictedApis()
         {"engine/",
             {"fprintf", "vfprintf", "dprintf", "puts", "fputs", "putchar", "fwrite", "perror", "std::cout", "std::cerr",
                 "std::clog", "qDebug", "qInfo", "qWarning", "qCritical"},
-            {}, "the trace"},
+            {"engine/core/host/spill_buffer.cpp"}, // writes to a temporary file that only it reads
+            "the trace"},
         {"app/",
             {"RichText", "AutoText", "MarkdownText", "setHtml", "setMarkdown", "insertHtml", "appendHtml", "toHtml",
                 "mightBeRichText", "QTextBrowser", "QGraphicsTextItem", "aboutQt"},
@@ -149,9 +150,9 @@ std::vector<Violation> checkOutputSanitizing(std::string_view path, std::string_
         checkDisplayCalls(path, lines, violations);
     // These files may send HTML without including base/html.h. The nodes' web pages are static. A mail body is escaped
     // by html/template. The receiver's page is rendered by its inbox.
-    const std::vector<std::string_view> escapesElsewhere{"engine/alertmanager/api/assets.cpp",
-        "engine/prometheus/api/web_pages.cpp", "engine/alertmanager/notify/mail/message.cpp",
-        "engine/receiver/receiver.cpp", "engine/host/web/static_files.cpp"};
+    const std::vector<std::string_view> escapesElsewhere{"engine/servers/alertmanager/api/assets.cpp",
+        "engine/servers/prometheus/api/web_pages.cpp", "engine/servers/alertmanager/notify/mail/message.cpp",
+        "engine/servers/receiver/receiver.cpp", "engine/core/host/web/static_files.cpp"};
     if (text.find("\"text/html") != std::string_view::npos &&
         text.find("#include \"base/html.h\"") == std::string_view::npos && !isAllowed(path, escapesElsewhere))
         violations.push_back({std::string(path), 1, "sends a page without escapeHtml() at hand"});

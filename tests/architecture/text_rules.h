@@ -6,9 +6,9 @@
 //   a terminal           app/common/terminal.h
 //   a widget, a tooltip  app/gui/kit/widgets/text/display_text.h
 //   a lab's markup       app/gui/kit/widgets/text/markup.h
-//   a node's web page    escapeHtml (engine/base/html.h); textContent in scripts
-//   a report             escapeXml (engine/base/html.h)
-//   a log                appendLogfmt, json::Writer (engine/base)
+//   a node's web page    escapeHtml (engine/core/base/html.h); textContent in scripts
+//   a report             escapeXml (engine/core/base/html.h)
+//   a log                appendLogfmt, json::Writer (engine/core/base)
 
 #include "architecture/source_rules.h"
 

@@ -45,7 +45,7 @@ private Q_SLOTS:
         row("app/cli/run.cpp", "std::printf(\"%s\", name.c_str());");
         row("app/cli/run.cpp", "std::fputs(name.c_str(), stdout);");
         row("app/gui/shell/x.cpp", "qWarning() << name;");
-        row("engine/lab/x.cpp", "std::cerr << name;");
+        row("engine/labs/lab/x.cpp", "std::cerr << name;");
         row("app/gui/shell/x.cpp", "label->setTextFormat(Qt::RichText);");
         row("app/gui/shell/x.cpp", "page->setHtml(text);");
         row("app/gui/shell/x.cpp", "label->setText(QString::fromStdString(alert.name));");
@@ -53,8 +53,8 @@ private Q_SLOTS:
         row("app/gui/shell/x.cpp", "QMessageBox::warning(this, tr(\"Lab\"), QString::fromStdString(error));");
         row("app/gui/shell/x.cpp", "menu->addAction(lab.title);");
         row("app/gui/shell/x.cpp", "auto* button = new QPushButton(choice, this);");
-        row("engine/alertmanager/ui/x.js", "row.innerHTML = alert.name;");
-        row("engine/receiver/x.cpp", "send(\"text/html\", \"<p>\" + name);");
+        row("engine/servers/alertmanager/ui/x.js", "row.innerHTML = alert.name;");
+        row("engine/servers/receiver/x.cpp", "send(\"text/html\", \"<p>\" + name);");
     }
     void plantedViolationsAreFound()
     {
@@ -73,8 +73,9 @@ private Q_SLOTS:
             "label->setText(sanitizeText(alert.name)); m_key = QString::fromStdString(alert.name);");
         row("app/gui/shell/x.cpp",
             "menu->addAction(tr(\"&Copy\"), this); menu->addAction(sanitizeLabel(lab.title), this);");
-        row("engine/alertmanager/ui/x.js", "row.textContent = alert.name; // evaluated");
-        row("engine/receiver/x.cpp", "#include \"base/html.h\"\nsend(\"text/html\", \"<p>\" + escapeHtml(name));");
+        row("engine/servers/alertmanager/ui/x.js", "row.textContent = alert.name; // evaluated");
+        row("engine/servers/receiver/x.cpp",
+            "#include \"base/html.h\"\nsend(\"text/html\", \"<p>\" + escapeHtml(name));");
     }
     void acceptsSanitizedOutput()
     {

@@ -8,7 +8,7 @@
 #include "convert/cluster_nodes.h"
 #include "deploy/sources/source.h"
 #include "drill/drill.h"
-#include "rootcause/deployment_drill.h"
+#include "verdict/deployment_drill.h"
 
 #include <algorithm>
 #include <cstdio>
@@ -173,10 +173,10 @@ Status measureDrill(const char* label, const DeploymentSize& size, int failures)
 /// Drills the builder's default pair as the window does: on a worker thread, so that no run can fork, and with causes.
 Status measureBuilderDrill()
 {
-    auto input = rootcause::loadLabDrillInput(convert::buildCluster({.machines = 2}).files);
+    auto input = verdict::loadLabDrillInput(convert::buildCluster({.machines = 2}).files);
     HALAB_TRY(input);
     const auto before = benchmark::usageNow();
-    rootcause::DeploymentDrill drill(std::move(*input), {.cores = cores});
+    verdict::DeploymentDrill drill(std::move(*input), {.cores = cores});
     std::thread([&] { drill.finish(); }).join();
     const auto after = benchmark::usageNow();
     std::printf("the builder's pair, as in the window: %zu runs in %.1f s, %.1f s of processor time\n",

@@ -16,7 +16,7 @@ import tempfile
 from collections.abc import Callable
 from pathlib import Path
 
-INPUTS = Path(__file__).resolve().parents[1] / "pairing/inputs"
+INPUTS = Path(__file__).resolve().parents[1] / "deployments/pairing/inputs"
 TWO_MACHINES = ["--machine=10.0.0.11", "--machine=10.0.0.12"]
 
 

@@ -35,9 +35,9 @@ done
 # Prints one case per line: its name, then the arguments of halab. `project` is a link to a copy of the inputs.
 list_cases() (
     cd "$project"
-    for input in tests/deploy/deployments/*/ tests/deploy/examples/*/ labs/*/; do
+    for input in tests/deployments/deploy/deployments/*/ tests/deployments/deploy/examples/*/ labs/*/; do
         input=${input%/}
-        name=${input#tests/deploy/}
+        name=${input#tests/deployments/deploy/}
         for format in text json; do
             echo "check/$name/$format check --format=$format project/$input"
         done
@@ -63,7 +63,7 @@ list_cases() (
     for input in labs/*/; do
         echo "grade/${input%/} grade --runtime=simulated project/${input%/}"
     done
-    for input in tests/lab/recordings/*.halab; do
+    for input in tests/labs/lab/recordings/*.halab; do
         echo "grade/recordings/${input##*/} grade --recording=project/$input"
     done
 )
@@ -104,7 +104,7 @@ fi
 cd -- "$results"
 # A build prints a notice for labs outside its own source tree. With a copy, both builds print it.
 mkdir -p scratch/inputs
-tar -c -C "$project" labs conf tests/deploy/{deployments,examples} tests/compare/logs tests/lab/recordings | tar -x -C scratch/inputs
+tar -c -C "$project" labs conf tests/deployments/deploy/{deployments,examples} tests/compare/logs tests/labs/lab/recordings | tar -x -C scratch/inputs
 export project results=$PWD old=${programs[0]} new=${programs[1]}
 export -f run_program compare_case
 

@@ -13,7 +13,7 @@ using namespace halab;
 int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size)
 {
     const auto archive = unzip(fuzz::bytesOf(data, size));
-    if (!archive)
+    if (!archive || archive->files.empty())
         return 0;
     std::vector<ZipEntry> entries;
     std::size_t totalBytes = 0;

@@ -17,12 +17,14 @@ class ForeignFilesTest : public QObject {
     };
     static std::vector<Output> outputs()
     {
+        const char* junit = "<testsuites><testsuite/></testsuites>";
         return {{"run 1 --runtime=simulated --solve --record=out.yml", "out.yml", 2},
             {"run 1 --timing=classroom --slides=out.pdf", "out.pdf", 2, "%PDF-1.4 /Creator (Impress)"},
-            {"grade 1 --runtime=simulated --junit=out.xml", "out.xml", 2, "<project/>"},
-            {"test rules rule-tests.yml --junit=out.xml", "out.xml", 1},
-            {"test notifications notifications/tests.yml --junit=out.xml", "out.xml", 1},
-            {"draw 1 --output=out.svg", "out.svg", 2, "<svg xmlns=\"http://www.w3.org/2000/svg\"/>"},
+            {"grade 1 --runtime=simulated --junit=out.xml", "out.xml", 2, junit},
+            {"test rules rule-tests.yml --junit=out.xml", "out.xml", 1, junit},
+            {"test notifications notifications/tests.yml --junit=out.xml", "out.xml", 1, junit},
+            {"draw 1 --output=out.svg", "out.svg", 2,
+                "<svg xmlns=\"http://www.w3.org/2000/svg\" font-family=\"Inter, sans-serif\"/>"},
             {"draw 1 --output=out.png", "out.png", 2}, {"report run.halab --output=out.pdf", "out.pdf", 2},
             {"report run.halab --format=html", "run.html", 2, "<!DOCTYPE html>"},
             {"drill 2 --save=out", "out", 2, "mine", false},
@@ -38,8 +40,8 @@ class ForeignFilesTest : public QObject {
     {
         const auto result =
             halab::test::runBash(R"sh(
-            PATH=$BIN:$PATH; mkdir dir; cp -r "$SOURCES/tests/deploy/notifications" .
-            cp "$SOURCES/tests/lab/recordings/version-1.halab" run.halab; echo 'tests: []' >rule-tests.yml
+            PATH=$BIN:$PATH; mkdir dir; cp -r "$SOURCES/tests/deployments/deploy/notifications" .
+            cp "$SOURCES/tests/labs/lab/recordings/version-1.halab" run.halab; echo 'tests: []' >rule-tests.yml
             fails() { code=0; "${@:2}" || code=$?; [ $code = "$1" ]; }
             write() { halab export 2 --target=compose --no-trial --replace --output=x "$@" >said; }
             set -x
@@ -73,6 +75,11 @@ private Q_SLOTS:
         QTest::newRow("an empty input as the output") << R"sh(
             : >script; ln -s script link
             fails 2 halab run 1 --runtime=simulated --script=script --record=link; [ ! -s script ])sh";
+        QTest::newRow("silences that amtool has saved") << R"sh(
+            printf 'silence alertmanager-1 a=b\nsilences.save alertmanager-1\n' >script
+            save() { halab run 1 --runtime=simulated --script=script >said 2>&1 || true; }
+            save; save; grep 'Saved to' said; sed 's|.savedBy.:.HA Lab.,||' silences.json >before
+            cp before silences.json; save; grep 'already exists' said; cmp before silences.json)sh";
         QTest::newRow("an export as its own output") << R"sh(
             write; cp -r x before; fails 1 halab export ./x/ --no-trial --replace --output=x; diff -r before x)sh";
         QTest::newRow("no edit") << R"sh(

@@ -93,7 +93,8 @@ private Q_SLOTS:
         const bool triesAll = qEnvironmentVariable("HALAB_CASES") == "all";
         const QStringList targets{"compose", "operator", "debian --machine=192.0.2.1 --machine=192.0.2.2", "kubernetes",
             "docker", "helm", "compose-two-machines --machine=192.0.2.1 --machine=192.0.2.2"};
-        const auto deployments = listFolders("tests/deploy/deployments") + listFolders("tests/deploy/examples");
+        const auto deployments =
+            listFolders("tests/deployments/deploy/deployments") + listFolders("tests/deployments/deploy/examples");
         qsizetype number = 0;
         for (const QFileInfo& input : deployments + listFolders("labs")) {
             row(input, "check --format=json");

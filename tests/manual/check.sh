@@ -89,7 +89,7 @@ check_terminal_session() {
 check_commands() {
     local page=$1 folder=$scratch/pages/$1 line number=0 language='' lines=()
     mkdir -p "$folder"
-    cp -r --parents docs/examples tests/compare/logs tests/deploy/notifications "$folder"
+    cp -r --parents docs/examples tests/compare/logs tests/deployments/deploy/notifications "$folder"
     while IFS= read -r line; do
         number=$((number + 1))
         if [[ $line != "$fence"* ]]; then
@@ -114,7 +114,7 @@ check_page() {
 
 check_whole_manual() {
     local page image
-    for page in *.md docs/*.md tests/*.md; do
+    for page in *.md docs/*.md tests/*.md app/*.md engine/*/*.md; do
         check_page "$page"
     done
     for page in docs/*.md; do

@@ -74,15 +74,13 @@ run_test figures capturesScreenshots:large
 save_image details figures-large-light
 run_test accessibility_menu buttonsAreLargeEnough
 save_image contrast accessibility-contrast-lab-light
-run_test loopback runsWhatIfFork:simulated
-save_image runs runs-what-if-light 1080x845+360+55
 run_test recordings finishCardOffersReportAndRecording opensRecordingWithAllViews
 save_image recording recording-light
 run_test present stepsThroughLessonByKeyboard
 save_image projector present-takeaway
 save_image ha-replicas present-light 1440x680+0+0
 run_test vote_page phoneVotesReloadsAndSeesNextQuestion
-convert vote-spread.png -resize x600 \( vote-phone.png -resize x600 \) -bordercolor gray70 -border 1 +append vote.png
+convert vote-spread.png -resize x600 \( vote-phone-390.png -resize x600 \) -bordercolor gray70 -border 1 +append vote.png
 save_image vote vote
 run_test class displaysAndExportsSampleClass
 save_image class class-light 1090x566+0+289

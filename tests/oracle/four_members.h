@@ -219,7 +219,7 @@ public:
         return http(member.web, "GET", "/api/v2/status").json()["cluster"]["name"].toString().toUtf8();
     }
     /// Whether one of those that run has declared this member dead, because its time as a suspect ran out. How long that
-    /// takes is tested on simulated time, in tests/memberlist.
+    /// takes is tested on simulated time, in tests/servers/memberlist.
     bool wasDeclaredDead(const QByteArray& name) const
     {
         const QByteArray words = "Marking " + name + " as failed, suspect timeout reached";

@@ -158,6 +158,7 @@ private Q_SLOTS:
             static const QRegularExpression time("timestamp=\"[^\"]+\"");
             return QString::fromUtf8(written.readAll())
                 .replace(time, "timestamp")
+                .replace(" name=\"halab test\"", "")
                 .replace("&#xA;", "&#10;")
                 .replace("&#x9;", "&#9;");
         };

@@ -98,11 +98,10 @@ private Q_SLOTS:
         QVERIFY(m_browser->becomes("document.querySelectorAll('#groups .item').length === 3"));
         m_browser->evaluate("document.querySelector('#filter-text').value = 'severity=~\"(\"'");
         QVERIFY(m_browser->click("#filter button[type=submit]"));
-        QVERIFY(m_browser->becomes("!document.querySelector('#problem').hidden"));
-        QVERIFY2(text("#problem").contains("error parsing regexp"), qPrintable(text("#problem")));
+        QVERIFY(m_browser->becomes("document.querySelector('#filter-error').textContent.includes('error parsing regexp')"));
         m_browser->evaluate("document.querySelector('#filter-text').value = ''");
         QVERIFY(m_browser->click("#filter button[type=submit]"));
-        QVERIFY(m_browser->becomes("document.querySelector('#problem').hidden"));
+        QVERIFY(m_browser->becomes("!document.querySelector('#filter-error').textContent"));
     }
 
     void aReceiverIsChosen()
@@ -183,6 +182,32 @@ private Q_SLOTS:
         QVERIFY(m_browser->becomes("!document.querySelector('#silence-form').hidden"));
         m_browser->press("Escape", 27);
         QVERIFY(m_browser->becomes("document.querySelector('#silence-form').hidden"));
+    }
+
+    void aFormShowsItsErrorBesideTheFieldAndIsSentOnce()
+    {
+        const auto count = [&] { return halab::test::http(m_port, "GET", "/am/api/v2/silences").json().array().size(); };
+        const auto before = count();
+        m_browser->evaluate("location.hash = '#/silences/new?filter=job=once&comment=once'");
+        QVERIFY(m_browser->becomes("document.activeElement.id === 'silence-author'"));
+        m_browser->evaluate("document.querySelector('#silence-duration').value = '999999999w'");
+        QVERIFY(m_browser->click("#create-silence"));
+        QVERIFY(text("#silence-duration + .error").startsWith("Use a duration from"));
+        m_browser->evaluate("document.querySelector('#silence-duration').value = '1m';"
+                            "for (let i = 0; i < 3; ++i) document.querySelector('#silence-form').requestSubmit()");
+        QVERIFY(m_browser->becomes("document.querySelector('#notice').textContent.includes('was created')"));
+        QCOMPARE(count(), before + 1);
+    }
+
+    void backReturnsToThePreviousView()
+    {
+        QVERIFY(m_browser->click("[data-view=status]") && m_browser->click("[data-view=silences]"));
+        QVERIFY(m_browser->becomes("!document.querySelector('[data-section=silences]').hidden"));
+        QVERIFY(m_browser->click("#new-silence"));
+        m_browser->evaluate("history.back()");
+        QVERIFY(m_browser->becomes("document.querySelector('#silence-form').hidden"));
+        m_browser->evaluate("history.back()");
+        QVERIFY(m_browser->becomes("!document.querySelector('[data-section=status]').hidden"));
     }
 
     /// Addresses that notifications of the original carry.

@@ -81,8 +81,8 @@ private:
         std::string why;
     };
     template <class T>
-    using Read = tl::expected<T, Wrong>;
-    static tl::unexpected<Wrong> wrong(std::string why) { return tl::unexpected(Wrong{std::move(why)}); }
+    using Read = std::expected<T, Wrong>;
+    static std::unexpected<Wrong> wrong(std::string why) { return std::unexpected(Wrong{std::move(why)}); }
 
     /// Reads the command at m_next and leaves m_next on its last line.
     void command()
@@ -158,7 +158,7 @@ private:
     {
         const auto gap = duration(rest);
         if (!gap)
-            return tl::unexpected(gap.error());
+            return std::unexpected(gap.error());
         Load command{*gap, {}};
         // What cannot be read is told once; the rest is there for what follows.
         for (bool told = false; const auto line = blockLine();) {
@@ -190,7 +190,7 @@ private:
             : takeKeyword(rest, "range")                ? rangeTimes(out, rest)
                                                         : wrong("invalid evaluation command: instant or range is missing");
         if (!times)
-            return tl::unexpected(times.error());
+            return std::unexpected(times.error());
         out.text = std::string(rest);
         auto expr = promql::parse(out.text, m_semantics);
         if (!expr)
@@ -199,12 +199,12 @@ private:
         while (const auto line = blockLine()) {
             const auto more = expectation(out, *line);
             if (!more)
-                return tl::unexpected(more.error());
+                return std::unexpected(more.error());
             if (!*more)
                 break;
         }
         if (const auto checked = check(out); !checked)
-            return tl::unexpected(checked.error());
+            return std::unexpected(checked.error());
         return out;
     }
 
@@ -215,7 +215,7 @@ private:
             return true;
         const auto at = duration(takeWord(rest));
         if (!at)
-            return tl::unexpected(at.error());
+            return std::unexpected(at.error());
         out.start = out.end = *at;
         return true;
     }
@@ -234,7 +234,7 @@ private:
                 return wrong("invalid range. (from <duration> to <duration> step <duration>)");
             const auto given = duration(takeWord(rest));
             if (!given)
-                return tl::unexpected(given.error());
+                return std::unexpected(given.error());
             *time = *given;
         }
         if (step <= 0 || end < start)
@@ -254,7 +254,7 @@ private:
                 return wrong(std::string(word) + " is for evaluations that must fail");
             const auto text = expectedText(rest, word == "expected_fail_regexp");
             if (!text)
-                return tl::unexpected(text.error());
+                return std::unexpected(text.error());
             out.errors.push_back(*text);
             return false;
         }
@@ -264,7 +264,7 @@ private:
         }
         auto description = series(line);
         if (!description)
-            return tl::unexpected(description.error());
+            return std::unexpected(description.error());
         if (out.kind == Evaluation::Kind::Instant && !out.rangeVector && description->values.size() != 1)
             return wrong("an instant has exactly one value: " + goQuote(line));
         std::erase_if(out.series, [&](const auto& known) { return known.labels == description->labels; });
@@ -298,7 +298,7 @@ private:
             Evaluation::Times given;
             const auto read = times(rest, given.start, given.end, given.step);
             if (!read)
-                return tl::unexpected(read.error());
+                return std::unexpected(read.error());
             out.rangeVector = given;
             out.start = out.end = given.end;
             return true;
@@ -314,7 +314,7 @@ private:
             return wrong("invalid expectation: msg: or regex: is missing");
         const auto text = expectedText(trimmed(rest.substr(rest.find(':') + 1), blanks), regex);
         if (!text)
-            return tl::unexpected(text.error());
+            return std::unexpected(text.error());
         (what == "fail" ? out.errors : what == "warn" ? out.warnings.texts : out.infos.texts).push_back(*text);
         out.fail = out.fail || what == "fail";
         return true;

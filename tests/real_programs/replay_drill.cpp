@@ -31,7 +31,7 @@
 #include "host/http/client.h"
 #include "host/vocabulary.h"
 #include "lint/server_facts.h"
-#include "rootcause/drill_input.h"
+#include "verdict/drill_input.h"
 
 #include <QCommandLineParser>
 #include <QCoreApplication>
@@ -283,7 +283,7 @@ Result<drill::DrillCluster> loadDrillCluster(const std::string& folder)
     const auto machine = makeMachineHost();
     auto files = deploy::collectFiles(machine->host().disk(), {folder});
     HALAB_TRY(files);
-    auto input = rootcause::makeDrillInput(deploy::readDeployment(std::move(*files)));
+    auto input = verdict::makeDrillInput(deploy::readDeployment(std::move(*files)));
     HALAB_TRY(input);
     for (lab::NodeSpec& node : input->cluster.nodes) {
         node.publish.clear();

@@ -17,10 +17,13 @@ private Q_SLOTS:
         row("true", "");
         row("echo >>app/other.cpp", "app/other.cpp");
         row("echo >>engine/old.cpp", "");
-        row("echo >>engine/base/old.h", "app/user.cpp engine/base/middle.h");
-        row("rm engine/base/middle.h", "app/user.cpp");
+        row("echo >>engine/core/base/old.h", "app/user.cpp engine/core/base/middle.h");
+        row("rm engine/core/base/middle.h", "app/user.cpp");
+        row("git mv engine/core engine/labs", "");
+        row("git mv engine/core engine/labs; commit; seq 99 >engine/labs/base/old.h",
+            "app/user.cpp engine/labs/base/middle.h");
         row("echo >app/untracked.cpp", "app/untracked.cpp");
-        row("echo '# more' >>.clang-tidy", "app/other.cpp app/user.cpp engine/base/middle.h");
+        row("echo '# more' >>.clang-tidy", "app/other.cpp app/user.cpp engine/core/base/middle.h");
     }
     static void selectsChangedFilesAndTheirUsers()
     {
@@ -29,13 +32,13 @@ private Q_SLOTS:
         QFETCH(const QString, change);
         const auto result = halab::test::runBash(QStringLiteral(R"sh(
             commit() { git add -A && git -c user.name=test -c user.email=test@example.org commit -qm test; }
-            git init -q 2>/dev/null; mkdir -p .ci app engine/base; cp "$SOURCES/.ci/file_selection.py" .ci
-            echo 'int old();' >engine/base/old.h; echo '#include "base/old.h"' >engine/old.cpp; touch .clang-tidy
+            git init -q 2>/dev/null; mkdir -p .ci app engine/core/base; cp "$SOURCES/.ci/file_selection.py" .ci
+            echo 'int old();' >engine/core/base/old.h; echo '#include "base/old.h"' >engine/old.cpp; touch .clang-tidy
             echo .ci >.gitignore; commit; first=$(git rev-parse HEAD)
-            echo '#include "old.h"' >engine/base/middle.h; echo '#include "base/middle.h"' >app/user.cpp
+            echo '#include "old.h"' >engine/core/base/middle.h; echo '#include "base/middle.h"' >app/user.cpp
             echo 'int other();' >app/other.cpp; commit; git rev-parse HEAD >.ci/last_full_lint
             %1
-            cd .ci; python3 -c "import argparse, file_selection as s; s.FIRST_RELEASE = '$first'
+            cd .ci; python3 -c "import argparse, file_selection as s; s.FIRST_RELEASE = s.LAST_FLAT_RELEASE = '$first'
 print(*sorted(s.select_files(argparse.Namespace(all=False, commit=None), follow_includes=True)))")sh")
                                                      .arg(change));
         QTEST(QString::fromUtf8(result.out).trimmed(), "selected");

@@ -31,8 +31,10 @@ private Q_SLOTS:
         QTest::newRow("echo >>labs/ebb/lab.yaml; commit") << "ebb";
         QTest::newRow("mkdir labs/new; echo >labs/new/lab.yaml") << "new";
         QTest::newRow("echo >conf/tide/rules.yml") << "flood";
-        QTest::newRow("mkdir -p tests/lab/near_misses; echo >tests/lab/near_misses/ebb.yaml") << "ebb";
-        QTest::newRow("mkdir -p tests/deploy/deployments/quay; echo >tests/deploy/deployments/quay/a.yml") << "quay";
+        QTest::newRow("mkdir -p tests/labs/lab/near_misses; echo >tests/labs/lab/near_misses/ebb.yaml") << "ebb";
+        QTest::newRow(
+            "mkdir -p tests/deployments/deploy/deployments/quay; echo >tests/deployments/deploy/deployments/quay/a.yml")
+            << "quay";
         QTest::newRow("rm -rf .git") << "";
     }
     static void findsTouchedInputs()

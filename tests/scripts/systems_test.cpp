@@ -28,6 +28,8 @@ private Q_SLOTS:
             row("apt 6.4.2; tools 0; conda conda", "configures", "creates|apt-get did");
             row("tools 0", "configures", "apt");
             row("root; apt 6.2.4; tools 1; conda mamba", fromConda, "apt-get did install");
+            row("root; apt 6.4.2; gcc 12.2.0; tools 1; conda mamba", fromConda, "apt-get did install");
+            row("root; apt 6.4.2; gcc 14.2.0", "GCC 16 and CMake 4.4 are not both installed.*micromamba", "sudo");
             row("conda micromamba", fromConda, "#");
             row("conda conda", fromConda, "#");
             row("fake conda false; fake dnf false", "could not create.*sudo dnf install", "configures");

@@ -50,13 +50,15 @@ private Q_SLOTS:
     static void quickTierCoversEveryModule()
     {
         const auto targets = selectedBy("", "targets_of_tests");
-        const auto modules =
-            QDir(qEnvironmentVariable("HALAB_SOURCE_DIR") + "/engine").entryList(QDir::Dirs | QDir::NoDotAndDotDot);
+        const QDir engine(qEnvironmentVariable("HALAB_SOURCE_DIR") + "/engine");
+        QStringList modules;
+        for (const auto& part : engine.entryList(QDir::Dirs | QDir::NoDotAndDotDot))
+            modules << QDir(engine.filePath(part)).entryList(QDir::Dirs | QDir::NoDotAndDotDot);
         QVERIFY(modules.contains("base"));
         // These modules have no test program of their own, because they need the fixtures of the module that mainly
         // uses them. Each maps to a test that covers it.
-        const QMap<QString, QString> sharedTests{
-            {"exercise", "lab.exercise_format"}, {"settings", "deploy.setup"}, {"cluster", "lab.faults"}};
+        const QMap<QString, QString> sharedTests{{"exercise", "lab.exercise_format"}, {"settings", "deploy.setup"},
+            {"cluster", "lab.faults"}, {"verdict", "rootcause.causes.quick"}};
         const auto tests = selectedBy("");
         for (const auto& name : modules)
             QVERIFY2(targets.contains("test_" + name) || tests.contains(sharedTests.value(name)), qPrintable(name));

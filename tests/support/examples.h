@@ -1,6 +1,7 @@
 #pragma once
 
-// Loads tests/deploy/examples: a pair as HA Lab 1.1 exported it for each target. Tests read, check and upgrade it.
+// Loads tests/deployments/deploy/examples: a pair as HA Lab 1.1 exported it for each target. Tests read, check and
+// upgrade it.
 
 #include <QDirIterator>
 #include <QFile>
@@ -19,7 +20,7 @@ inline const ExampleFiles& allFiles()
 {
     static const ExampleFiles texts = [] {
         ExampleFiles out;
-        const QDir folder(qEnvironmentVariable("HALAB_SOURCE_DIR", ".") + "/tests/deploy/examples");
+        const QDir folder(qEnvironmentVariable("HALAB_SOURCE_DIR", ".") + "/tests/deployments/deploy/examples");
         QDirIterator files(folder.path(), QDir::Files, QDirIterator::Subdirectories);
         while (files.hasNext()) {
             QFile file(files.next());

@@ -36,7 +36,7 @@ inline classroom::ClassTransport makeHostTransport(Host& host, const Endpoint& s
                 if (response)
                     onResponse(classroom::ClassTransport::Response{.status = response->status, .body = response->body});
                 else
-                    onResponse(tl::unexpected(response.error()));
+                    onResponse(std::unexpected(response.error()));
             });
     };
     return {.clock = host.clock(), .random = host.random(), .post = post};

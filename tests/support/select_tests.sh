@@ -34,19 +34,20 @@ parse_test_arguments() {
     [ -z "$excluded" ] || ctest_arguments+=(-E "${excluded#|}")
 }
 
-# Prints the names of the labs and test deployments that have changed since the commit in .ci/last_full_sweep, which has
-# passed the whole sweeps. Prints nothing without that commit, as in a source archive.
+# Prints the names of the labs and test deployments that have changed since the commit in .ci/last_full_sweep, whose
+# sweeps have passed. Prints nothing without that commit, as in a source archive.
 list_touched_inputs() {
     local file
     while IFS= read -r file; do
         case $file in
         labs/*/*) cut -d/ -f2 <<<"$file" ;;
         conf/*) { grep -lF "$file" labs/*/lab.yaml || true; } | cut -d/ -f2 ;;
-        tests/lab/near_misses/*) basename "$file" .yaml ;;
-        tests/deploy/*/*/*) cut -d/ -f4 <<<"$file" ;;
+        tests/labs/lab/near_misses/*) basename "$file" .yaml ;;
+        tests/deployments/deploy/*/*/*) cut -d/ -f5 <<<"$file" ;;
         esac
-    done < <({ git diff --name-only "$(<.ci/last_full_sweep)" -- && git ls-files --others --exclude-standard; } 2>/dev/null) |
-        sort -u
+    done < <({
+        git diff --name-only -M100% -l0 --diff-filter=r "$(<.ci/last_full_sweep)" -- && git ls-files --others --exclude-standard
+    } 2>/dev/null) | sort -u
 }
 
 # Limits the sweeps to a sample (sweep.h), which always has the workshop's two exercises and what the change touches.

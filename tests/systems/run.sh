@@ -1,15 +1,15 @@
 #!/usr/bin/env bash
 # Runs and times the README's commands in a chroot of another Debian release that has only git and apt.
 #
-#   tests/systems/run.sh RELEASE [--run|--test|--compile|--web] [--quick] [--conda] [--fresh] [--folder=FOLDER]
+#   tests/systems/run.sh RELEASE [--run|--test|--web] [--quick] [--conda] [--fresh] [--folder=FOLDER]
 #                        [TEST.SH ARGUMENT...]
 #
 #   RELEASE    bookworm, trixie, sid...
 #   --run      only `./run.sh --headless`; --test: only `./test.sh`; both if none is given
-#   --compile  only checks the product's sources with that release's compiler and libraries; takes a few minutes
 #   --web      only runs web/build.sh, and copies build/web/{page,bin} back to this source tree
 #   --quick    with --web: runs `web/build.sh --quick`
-#   --conda    runs as an ordinary user who has git and the host's micromamba, but no compiler, Qt or sudo
+#   --conda    runs as an ordinary user who has git and the host's micromamba, but no compiler, Qt or sudo.
+#              --run and --test need it, because the chroot has neither GCC 16 nor CMake 4.4
 #   --fresh    creates a new chroot instead of reusing the last one with its packages and build
 #   --folder   where chroots and their caches are kept; by default under $TMPDIR or /var/tmp
 #
@@ -31,7 +31,7 @@ own_namespaces "${BASH_SOURCE[0]}" "$@"
 release='' parts='' fresh=false conda='' quick='' folder=${TMPDIR:-/var/tmp}/halab-systems
 while [ $# -gt 0 ]; do
     case $1 in
-    --run | --test | --compile | --web) parts+=$1 ;;
+    --run | --test | --web) parts+=$1 ;;
     --quick) quick=$1 ;;
     --conda) conda=-conda ;;
     --fresh) fresh=true ;;
@@ -103,30 +103,17 @@ in_chroot+=(env --ignore-environment "--chdir=$sources" "HOME=$home" LANG=C.UTF-
     PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin ${CI:+CI="$CI"}
     GLIBC_TUNABLES=glibc.malloc.hugetlb=1) # huge pages speed up the compilers
 
-# Compiles with -fsyntax-only. Uses the release preset, whose unity batches combine other files than the test build's.
-compile() {
-    # shellcheck disable=SC2016 # expanded by the shell in the chroot
-    "${in_chroot[@]}" bash -euo pipefail -c '
-        source cmake/setup.sh
-        install_packages "${build_packages[@]}"
-        rm -rf build/compile
-        # cmake 3.31 was seen to hang waiting for a child process that had already exited
-        UV_USE_IO_URING=0 cmake --preset release -B build/compile -D CMAKE_CXX_FLAGS_RELEASE="-fsyntax-only -w" \
-            -D CMAKE_AR=/bin/true -D CMAKE_RANLIB=/bin/true >/dev/null
-        cd build/compile
-        objects=$(ninja -t targets all | sed -n "s/^\(\(app\|engine\)\/.*\.o\): .*/\1/p")
-        ninja --quiet -k 0 $objects'
-}
-
+# Debian's CMake is too old, so the chroot borrows the host's, which has a folder of its own.
 build_page() {
-    local qt=${HALAB_QT_WASM:+/root/qt-wasm}
+    local qt=${HALAB_QT_WASM:+/root/qt-wasm} cmake
+    cmake=$(realpath "$(type -P cmake)")
+    mkdir -p "$system/opt/cmake"
+    mount --bind --read-only "${cmake%/bin/*}" "$system/opt/cmake"
+    ln -sf /opt/cmake/bin/cmake "$system/usr/local/bin"
     [ -z "$qt" ] || rsync --archive --delete "$HALAB_QT_WASM/" "$system$qt"
     "${in_chroot[@]}" env HALAB_SYSTEMS_INSIDE=1 HALAB_QT_WASM="$qt" web/build.sh ${quick:+"$quick"}
 }
 
-if [[ $parts = *--compile* ]]; then
-    timed "all sources of the product" compile
-fi
 if [[ $parts = *--web* ]]; then
     timed "web/build.sh" build_page
     mkdir -p "$project/build/web"

@@ -1,8 +1,8 @@
 // Tests quoting at the prompt, and the wrapping of pages.
 
 #include "base/text.h"
+#include "base/text_wrap.h"
 #include "cli/console/command_reader.h"
-#include "common/text_wrap.h"
 #include "support/registry.h"
 
 #include <QTest>
@@ -30,7 +30,8 @@ private Q_SLOTS:
 
     static void continuesRowsAndItemsBelowTheirText()
     {
-        QCOMPARE(QString::fromStdString(app::wrapPage("  run  play a lab here now\n\n  - one two three four\nend", 20)),
+        QCOMPARE(
+            QString::fromStdString(halab::wrapPage("  run  play a lab here now\n\n  - one two three four\nend", 20)),
             "  run  play a lab\n       here now\n\n  - one two three\n    four\nend");
     }
 };

@@ -293,7 +293,7 @@ private Q_SLOTS:
                 "plot prometheus-1 up", "log prometheus-1", "events", "decisions alertmanager-1"})
             lesson.type(line, 2s);
         for (const auto& row : lesson.rows())
-            QVERIFY2(halab::app::displayWidth(row.toStdString()) <= columns, qPrintable(row));
+            QVERIFY2(halab::displayWidth(row.toStdString()) <= columns, qPrintable(row));
     }
 };
 

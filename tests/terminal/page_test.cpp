@@ -1,7 +1,7 @@
 // Tests how text is measured, wrapped and laid out for a terminal.
 
+#include "base/text_wrap.h"
 #include "cli/lesson/lesson_page.h"
-#include "common/text_wrap.h"
 #include "support/registry.h"
 
 #include <QProcess>
@@ -85,12 +85,12 @@ private Q_SLOTS:
             for (int i = random.bounded(40); i > 0; --i)
                 text += pieces.at(random.bounded(quint32(pieces.size())));
             const int width = random.bounded(4, 40);
-            for (const auto& line : halab::app::wrapText(text, width, random.bounded(8))) {
-                QVERIFY2(halab::app::displayWidth(line) <= width, text.c_str());
+            for (const auto& line : halab::wrapText(text, width, random.bounded(8))) {
+                QVERIFY2(halab::displayWidth(line) <= width, text.c_str());
                 all += line;
             }
             QCOMPARE(withoutSpaces(all), withoutSpaces(text));
-            QVERIFY(halab::app::displayWidth(halab::app::elideText(text, width)) <= width);
+            QVERIFY(halab::displayWidth(halab::elideText(text, width)) <= width);
         }
     }
 };

@@ -1,6 +1,6 @@
 // Plays exercises 1, 2 and 6 in a real pseudo-terminal, over loopback, and reads the screen.
 
-#include "common/text_wrap.h"
+#include "base/text_wrap.h"
 #include "support/real_time.h"
 #include "terminal/tmux_terminal.h"
 
@@ -56,7 +56,7 @@ class RealTerminalTest : public QObject {
         const auto first = std::ranges::find_if(lines, [&](const QString& line) { return line.contains(from); });
         QVERIFY(first != lines.end());
         for (auto line = first; line != lines.end(); ++line)
-            QVERIFY2(line->startsWith("halab") || halab::app::displayWidth(line->trimmed().toStdString()) <= columns,
+            QVERIFY2(line->startsWith("halab") || halab::displayWidth(line->trimmed().toStdString()) <= columns,
                 qPrintable(*line));
     }
 
@@ -210,6 +210,32 @@ private Q_SLOTS:
         WAIT_FOR_END("halab>");
         m_terminal->enter("silence alertmanager-2 team='db ops");
         WAIT_FOR("A closing ' is missing.");
+    }
+
+    static void lastScreenHoldsTheAnswer_data()
+    {
+        QTest::addColumn<QString>("command");
+        QTest::addColumn<QStringList>("parts");
+        QTest::newRow("check") << "check monitoring"
+                               << QStringList{"[alertmanager-not-told] List every Alertmanager", "1 error, ",
+                                      "halab check --explain alertmanager-not-told"};
+        QTest::newRow("drill") << "drill monitoring --shard=1/3"
+                               << QStringList{"[notified:", "Helps: List every Alertmanager", "is enough to lose",
+                                      "were simulated", "halab drill monitoring --save=findings"};
+        QTest::newRow("pair") << "pair single >patch"
+                              << QStringList{"As a pair", "were simulated", "Still single (", "Add --apply"};
+        QTest::newRow("export") << "export monitoring --output=out"
+                                << QStringList{"If this fails", "were simulated", "Next: "};
+    }
+    void lastScreenHoldsTheAnswer()
+    {
+        QFETCH(const QString, command);
+        QFETCH(const QStringList, parts);
+        start(R"(cp -r "$HALAB_SOURCE_DIR"/docs/examples/* .; halab )" + command);
+        QVERIFY(QTest::qWaitFor([&] { return m_terminal->screen().contains(QRegularExpression(R"(restored, \d)")); },
+            5 * halab::test::TmuxTerminal::timeoutMs));
+        for (const QString& part : parts)
+            QVERIFY2(m_terminal->screen().simplified().contains(part), qPrintable(part + "\n" + m_terminal->screen()));
     }
 
     void helpAndErrorsFitTheTerminal()

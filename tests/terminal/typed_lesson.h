@@ -2,8 +2,8 @@
 
 // A lesson in simulated time, which a test drives with typed lines. It keeps everything that the lesson prints.
 
+#include "base/text_wrap.h"
 #include "cli/lesson/terminal_lesson.h"
-#include "common/text_wrap.h"
 #include "exercise/exercise.h"
 #include "lab/runner/runner.h"
 
@@ -24,6 +24,7 @@ public:
         QString progressId = {};
         halab::lab::SavedRun resume = {};
         std::uint64_t seed = 0;
+        std::string ownFolder = {};
     };
 
     static std::string courseLab(const std::string& name)
@@ -37,7 +38,7 @@ public:
                         .writeLine = [this](const std::string& row) { m_rows << QString::fromStdString(row); }},
                        .runShell = [this](const QStringList& arguments) { return shell(arguments); },
                        .remember = [](const std::string&) {}},
-              options.progressId)
+              options.progressId, options.ownFolder)
     {
         const auto opened = m_lesson.open({.labFolder = options.labFolder,
                                               .runtime = "simulated",
@@ -63,7 +64,7 @@ public:
     /// Types a line, lets the lab react for `time`, and returns what was printed.
     QString type(const std::string& line, Duration time = std::chrono::milliseconds{50})
     {
-        m_rows << QString::fromStdString(app::elideText("halab> " + line, 20));
+        m_rows << QString::fromStdString(halab::elideText("halab> " + line, 20));
         const auto from = m_rows.size();
         m_lesson.enter(line);
         const auto end = session().world().now() + time;

@@ -210,7 +210,7 @@ private Q_SLOTS:
             QVERIFY2(step.moves || lesson.textSince().contains(takeaway), qPrintable(takeaway));
         }
         for (const auto& row : lesson.rows())
-            QVERIFY2(halab::app::displayWidth(row.toStdString()) <= 80, qPrintable(row));
+            QVERIFY2(halab::displayWidth(row.toStdString()) <= 80, qPrintable(row));
     }
 
     static void textsNameCommandsAndNoClicks_data() { addCourseRows(); }

@@ -92,7 +92,7 @@ private Q_SLOTS:
         page.call("Browser.setDownloadBehavior", {{"behavior", "allow"}, {"downloadPath", downloads.path()}});
         QVERIFY2(page.waitForStart(), page.log().constData());
         QVERIFY(page.waitForWidget("The course"));
-        const QString input = qEnvironmentVariable("HALAB_SOURCE_DIR") + "/tests/pairing/inputs/compose";
+        const QString input = qEnvironmentVariable("HALAB_SOURCE_DIR") + "/tests/deployments/pairing/inputs/compose";
         page.drop({input}, 600, 400);
         page.clickInOrder({"Make it a pair"});
         const bool hasPatch = page.waitForWidget("Save the patch");
@@ -106,7 +106,7 @@ private Q_SLOTS:
         QProcess command;
         command.start(qEnvironmentVariable("HALAB_BIN_DIR") + "/halab", {"pair", input});
         QVERIFY(command.waitForFinished(-1));
-        QCOMPARE(patch.readAll(), command.readAllStandardOutput());
+        QCOMPARE(patch.readAll(), "# Written by HA Lab, for git apply.\n" + command.readAllStandardOutput());
     }
 };
 

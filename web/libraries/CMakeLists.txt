@@ -1,6 +1,6 @@
 # Builds HA Lab's dependencies for WebAssembly; run by web/build.sh. SOURCES contains one unpacked Debian source
 # package per library. cmake/HalabBrowser.cmake imports the installed files.
-cmake_minimum_required(VERSION 3.25)
+cmake_minimum_required(VERSION 4.4)
 project(halab-libraries LANGUAGES C CXX)
 set(CMAKE_CXX_STANDARD 17)
 add_compile_options(-fwasm-exceptions -w)
@@ -96,4 +96,3 @@ halab_library(protobuf-lite protobuf ${files})
 target_include_directories(protobuf-lite PRIVATE ${protobuf})
 install(DIRECTORY ${protobuf}/google DESTINATION include FILES_MATCHING PATTERN "*.h" PATTERN "*.inc")
 
-install(DIRECTORY /usr/include/tl DESTINATION include) # libexpected-dev is header-only

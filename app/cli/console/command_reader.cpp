@@ -2,7 +2,6 @@
 
 #include "base/regex.h"
 #include "base/text.h"
-#include "base/text_file.h"
 #include "host/standard_input.h"
 
 #include <QFile>
@@ -22,32 +21,44 @@ Result<CommandReader> CommandReader::fromScript(const std::string& path)
     CommandReader out;
     out.m_scriptPath = path;
     out.m_isStdinOpen = false;
-    out.m_buffer = file.read(static_cast<qint64>(scriptBytesMax) + 1).toStdString();
-    if (out.m_buffer.size() > scriptBytesMax)
+    const auto bytes = file.read(static_cast<qint64>(scriptBytesMax) + 1);
+    if (std::cmp_greater(bytes.size(), scriptBytesMax))
         return fail(ErrorKind::Limit, "the script " + path + " is larger than 1 MiB");
-    out.m_buffer = decodeTextFile(out.m_buffer);
+    out.append(bytes);
     return out;
+}
+
+/// Decodes `bytes`, which may end inside a character or a CRLF, and appends them to the buffer.
+void CommandReader::append(QByteArrayView bytes)
+{
+    if (!m_decoder)
+        m_decoder.emplace(QStringConverter::encodingForData(bytes).value_or(QStringConverter::Utf8));
+    for (const QChar c : QString(m_decoder->decode(bytes))) {
+        if (c != u'\n' || !m_followsCarriageReturn)
+            m_buffer += c == u'\r' ? QChar(u'\n') : c;
+        m_followsCarriageReturn = c == u'\r';
+    }
 }
 
 std::optional<std::string> CommandReader::next(bool blocking)
 {
     pollfd input{.fd = STDIN_FILENO, .events = POLLIN, .revents = 0};
-    while (m_isStdinOpen && m_buffer.find('\n') == std::string::npos && poll(&input, 1, blocking ? -1 : 0) > 0) {
+    while (m_isStdinOpen && !m_buffer.contains(u'\n') && poll(&input, 1, blocking ? -1 : 0) > 0) {
+        if (std::cmp_greater(m_buffer.size(), lineLengthMax)) {
+            m_buffer.clear(); // Discard the overlong line, so that endless input cannot starve the lab.
+            break;
+        }
         std::array<char, 512> buffer{};
         const auto count = read(STDIN_FILENO, buffer.data(), buffer.size());
         m_isStdinOpen = count > 0;
-        m_buffer += m_isStdinOpen ? m_decoder.decodeLines({buffer.data(), static_cast<std::size_t>(count)})
-                                  : m_decoder.takeRest();
-        if (m_decoder.pendingBytes() > lineBytesMax) {
-            m_decoder.takeRest(); // Discard the overlong line, so that endless input cannot starve the lab.
-            break;
-        }
+        if (m_isStdinOpen)
+            append(QByteArrayView(buffer.data(), count));
     }
-    const auto end = m_buffer.find('\n');
-    if (m_buffer.empty() || (end == std::string::npos && m_isStdinOpen))
+    const auto end = m_buffer.indexOf(u'\n');
+    if (m_buffer.isEmpty() || (end < 0 && m_isStdinOpen))
         return std::nullopt;
-    auto line = m_buffer.substr(0, end);
-    m_buffer.erase(0, end == std::string::npos ? end : end + 1);
+    auto line = m_buffer.left(end).toStdString();
+    m_buffer.remove(0, end < 0 ? m_buffer.size() : end + 1);
     ++m_lineNumber;
     return line;
 }

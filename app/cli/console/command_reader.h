@@ -3,7 +3,9 @@
 // Reads the command lines of `halab run` from standard input or from a script.
 
 #include "base/result.h"
-#include "cli/text_stream_decoder.h"
+
+#include <QString>
+#include <QStringDecoder>
 
 #include <optional>
 #include <string>
@@ -13,7 +15,7 @@ namespace halab::app {
 
 class CommandReader {
 public:
-    static constexpr std::size_t lineBytesMax = 64 * 1024, scriptBytesMax = 1024 * 1024;
+    static constexpr std::size_t lineLengthMax = 64 * 1024, scriptBytesMax = 1024 * 1024;
 
     /// Creates a reader for standard input.
     CommandReader() = default;
@@ -22,15 +24,18 @@ public:
     /// Returns the next line, or std::nullopt if no complete line is available. If `blocking` is true, waits for a
     /// line. The wait ends early on a signal, on an overlong line, or at the end of the input.
     std::optional<std::string> next(bool blocking);
-    bool atEnd() const { return !m_isStdinOpen && m_buffer.empty(); }
+    bool atEnd() const { return !m_isStdinOpen && m_buffer.isEmpty(); }
     bool isScript() const { return !m_scriptPath.empty(); }
     /// Returns the location of the script line read last, such as "drill.txt:3".
     std::string location() const { return m_scriptPath + ":" + std::to_string(m_lineNumber); }
 
 private:
+    void append(QByteArrayView bytes);
+
     std::string m_scriptPath;
-    std::string m_buffer; ///< Decoded text that has not been returned yet.
-    TextStreamDecoder m_decoder;
+    QString m_buffer; ///< Decoded text that has not been returned yet. Its lines end with LF.
+    std::optional<QStringDecoder> m_decoder; ///< Chosen by the byte order mark of the first bytes.
+    bool m_followsCarriageReturn = false;
     int m_lineNumber = 0;
     bool m_isStdinOpen = true;
 };

@@ -1,6 +1,5 @@
 #include "cli/console/command_set.h"
 
-#include "base/ranges.h"
 #include "base/text.h"
 #include "cli/console/command_reader.h"
 #include "cluster/nodes/faults.h"
@@ -41,7 +40,10 @@ std::vector<std::string> completeFlagNames(const lab::NodeSpec& node)
 
 } // namespace
 
-tl::unexpected<Error> rejectCommand(std::string sentence) { return fail(ErrorKind::InvalidInput, std::move(sentence)); }
+std::unexpected<Error> rejectCommand(std::string sentence)
+{
+    return fail(ErrorKind::InvalidInput, std::move(sentence));
+}
 
 CommandResponse toCommandResponse(const Status& status)
 {
@@ -70,7 +72,10 @@ std::pair<std::string, std::string> splitFirstWord(const std::string& text)
     return {text.substr(0, space), text.substr(std::min(text.find_first_not_of(" \t", space), text.size()))};
 }
 
-tl::unexpected<Error> CommandCall::usageError() const { return rejectCommand("Write it so: " + command.usage() + "."); }
+std::unexpected<Error> CommandCall::usageError() const
+{
+    return rejectCommand("Write it so: " + command.usage() + ".");
+}
 
 Result<const lab::NodeSpec*> CommandCall::node() const
 {
@@ -79,14 +84,14 @@ Result<const lab::NodeSpec*> CommandCall::node() const
         return findNode(words.empty() ? names.front() : words.front());
     if (names.empty())
         return rejectCommand("This lab has no node for “" + command.name + "”.");
-    return rejectCommand(usageError().value().message + " The nodes are: " + joined(names, ", ") + ".");
+    return rejectCommand(usageError().error().message + " The nodes are: " + joined(names, ", ") + ".");
 }
 
 Result<const lab::NodeSpec*> CommandCall::findNode(const std::string& name) const
 {
     const auto names = command.nodeNames(session.exercise());
     const auto* node = session.exercise().node(name);
-    if (containsValue(names, name))
+    if (std::ranges::contains(names, name))
         return node;
     const auto choices = names.empty() ? std::string() : " Choose one of: " + joined(names, ", ") + ".";
     if (node != nullptr)
@@ -118,7 +123,7 @@ std::vector<std::string> ConsoleCommand::nodeNames(const lab::Exercise& exercise
 {
     std::vector<std::string> out;
     for (const auto& node : exercise.nodes)
-        if (nodeKinds.empty() || containsValue(nodeKinds, node.kind))
+        if (nodeKinds.empty() || std::ranges::contains(nodeKinds, node.kind))
             out.push_back(node.name);
     return out;
 }

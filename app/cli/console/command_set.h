@@ -21,7 +21,7 @@ namespace halab::app {
 /// The text to print in response to a command (possibly empty), or the reason for rejecting it as a complete sentence.
 using CommandResponse = Result<std::string>;
 
-tl::unexpected<Error> rejectCommand(std::string sentence);
+std::unexpected<Error> rejectCommand(std::string sentence);
 CommandResponse toCommandResponse(const Status& status);
 
 bool isExerciseLab(const lab::Exercise& exercise);
@@ -39,7 +39,7 @@ struct CommandCall {
     bool isPiped = false; ///< True if another program reads the response, which must then be complete.
 
     /// Returns the error that shows the command's syntax.
-    tl::unexpected<Error> usageError() const;
+    std::unexpected<Error> usageError() const;
     /// Returns the node that the first argument names. Without arguments, returns the only node that the command
     /// applies to.
     Result<const lab::NodeSpec*> node() const;

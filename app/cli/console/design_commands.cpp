@@ -1,11 +1,11 @@
 #include "base/text.h"
 #include "cli/console/command_reader.h"
+#include "cli/console/console_cluster.h"
 #include "cli/console/shared_commands.h"
 #include "cli/operate/export_request.h"
 #include "cluster/nodes/kinds.h"
 #include "common/command_line.h"
-#include "common/output_file.h"
-#include "convert/cluster.h"
+#include "common/output/output_file.h"
 #include "convert/design_deployment.h"
 #include "convert/imported_cluster.h"
 #include "exercise/exercise.h"
@@ -54,25 +54,6 @@ CommandResponse runAddCommand(lab::Session& session, const std::string& word)
     return applyTopologyChange(session, {.verb = lab::DesignEdit::addLinkedNode, .name = word}, "Added ");
 }
 
-/// Saves the lab as a folder that `halab run` and the GUI can open.
-CommandResponse runSaveCommand(const lab::Session& session, const std::string& folder)
-{
-    const auto machine = makeMachineHost();
-    Disk& disk = machine->host().disk();
-    if (folder.empty())
-        return rejectCommand("Name a folder: save FOLDER.");
-    if (disk.exists(folder + "/lab.yaml"))
-        return rejectCommand(folder + " already contains a lab. Choose another folder.");
-    const auto files = convert::labFilesToSave(disk, session.exercise().folder, session.asLabFiles());
-    for (const auto& [path, text] : files) {
-        if (disk.exists(folder + "/" + path))
-            return rejectCommand(
-                folder + "/" + path + " already exists and will not be overwritten. Choose an empty folder.");
-    }
-    const auto written = convert::writeCluster(disk, folder, {.files = files, .notes = {}});
-    return written ? CommandResponse("Saved to " + folder + ".") : rejectCommand(written.error().toString() + ".");
-}
-
 /// Exports the lab in its current state as files for real servers.
 CommandResponse runExportCommand(const lab::Session& session, const std::string& arguments)
 {
@@ -100,7 +81,7 @@ CommandResponse runExportCommand(const lab::Session& session, const std::string&
         return rejectCommand(status.error().toString() + ".");
     const auto deployment = convert::restoreImportedSettings(
         disk, labFolder, convert::makeDesignDeployment(session.designState({}).design, labFolder));
-    const auto written = deployment ? request.write(*deployment, *target, folder) : tl::unexpected(deployment.error());
+    const auto written = deployment ? request.write(*deployment, *target, folder) : std::unexpected(deployment.error());
     if (!written)
         return rejectCommand(written.error().toString() + ".");
     std::string out = "Exported " + std::to_string(written->writtenCount) + " files to " + folder + ".";
@@ -122,7 +103,7 @@ CommandResponse undoDesignChange(lab::Session& session)
     return applyTopologyChange(session, {.verb = lab::DesignEdit::undo}, {});
 }
 
-void addDesignCommands(CommandSet& commands)
+void addDesignCommands(CommandSet& commands, ConsoleCluster& cluster)
 {
     using Completion = ConsoleCommand::Completion;
     const auto add = [&](const char* name, const std::string& arguments, const char* summary,
@@ -143,7 +124,11 @@ void addDesignCommands(CommandSet& commands)
     add("remove", "NAME", "Removes a node, a machine or a zone.", isClusterLab, Completion::OneNode, runRemoveCommand);
     add("restore", "NODE", "Brings back a node that you have removed.", isClusterLab, Completion::None,
         runRestoreCommand);
-    add("save", "FOLDER", "Saves the cluster as a lab.", isClusterLab, Completion::None, runSaveCommand);
+    add("save", "[FOLDER]",
+        "Saves the cluster as a lab. Without FOLDER, updates the one that it was opened from or saved to.",
+        isClusterLab, Completion::None, [&cluster](const lab::Session& session, const std::string& arguments) {
+            return cluster.save(session, arguments);
+        });
     add("export", "TARGET FOLDER", "Writes the cluster as files for real servers, with the flags of halab export.",
         nullptr, Completion::None, runExportCommand);
 }

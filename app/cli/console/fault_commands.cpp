@@ -110,7 +110,7 @@ CommandResponse runFireCommand(const CommandCall& call)
 {
     const auto labels = readNamedAlert(call.text);
     if (!labels)
-        return rejectCommand(call.usageError().value().message + " In this line, " + labels.error().message + ".");
+        return rejectCommand(call.usageError().error().message + " In this line, " + labels.error().message + ".");
     const lab::PostedAlert alert{.nodes = call.command.nodeNames(call.session.exercise()), .labels = *labels};
     if (alert.nodes.empty())
         return rejectCommand("This lab has no Alertmanager that could take the alert.");

@@ -40,11 +40,14 @@ CommandResponse runHintCommand(const CommandCall& call)
 
 } // namespace
 
-LabConsole::LabConsole(lab::LessonController& controller, const RunHistory& history, CommandReader lines)
+LabConsole::LabConsole(
+    lab::LessonController& controller, const RunHistory& history, CommandReader lines, const std::string& ownFolder)
     : m_controller(controller)
+    , m_cluster(ownFolder, [](const std::string& text) { terminal::error("halab run", text); })
     , m_lines(std::move(lines))
 {
-    addSharedCommands(m_commands, history);
+    m_cluster.begin(*controller.run());
+    addSharedCommands(m_commands, history, m_cluster);
     addOwnCommands();
 }
 
@@ -132,6 +135,8 @@ bool LabConsole::processInput()
         if (m_lines.isScript() || (isLockstep && isatty(STDIN_FILENO) == 0))
             terminal::line("> " + command);
         auto response = m_commands.execute(*m_controller.run(), command);
+        if (!m_lines.isScript()) // a script already holds its edits
+            m_cluster.updateDraft(*m_controller.run());
         if (m_commands.find(splitFirstWord(command).first) == nullptr)
             response.error().message += '\n' + helpText();
         if (!response && m_lines.isScript()) {

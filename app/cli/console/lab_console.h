@@ -5,6 +5,7 @@
 
 #include "cli/console/command_reader.h"
 #include "cli/console/command_set.h"
+#include "cli/console/console_cluster.h"
 #include "lab/pilot/lesson_controller.h"
 
 #include <string>
@@ -16,8 +17,9 @@ class RunHistory;
 class LabConsole {
 public:
     /// Creates a console that reads lab commands from `lines`. `controller` must have an active run whenever the
-    /// console is used.
-    LabConsole(lab::LessonController& controller, const RunHistory& history, CommandReader lines);
+    /// console is used. `ownFolder` is as for ConsoleCluster.
+    LabConsole(lab::LessonController& controller, const RunHistory& history, CommandReader lines,
+        const std::string& ownFolder);
     LabConsole(const LabConsole&) = delete;
     LabConsole& operator=(const LabConsole&) = delete;
 
@@ -30,6 +32,7 @@ public:
     const Status& scriptStatus() const { return m_scriptStatus; }
 
     std::string helpText() const;
+    const ConsoleCluster& cluster() const { return m_cluster; }
 
 private:
     void addOwnCommands();
@@ -40,6 +43,7 @@ private:
     bool isBusy() const;
 
     lab::LessonController& m_controller;
+    ConsoleCluster m_cluster;
     CommandSet m_commands;
     CommandReader m_lines;
     Status m_scriptStatus;

@@ -1,4 +1,5 @@
 #include "base/text.h"
+#include "base/text_wrap.h"
 #include "cli/console/card_text.h"
 #include "cli/console/node_request.h"
 #include "cli/console/run_history.h"
@@ -7,7 +8,6 @@
 #include "common/cards/group_cards.h"
 #include "common/cards/sent_cards.h"
 #include "common/node_state/state_texts.h"
-#include "common/text_wrap.h"
 #include "exercise/exercise.h"
 #include "explain/history/trace.h"
 #include "explain/report.h"
@@ -41,9 +41,9 @@ Result<QList<Card>> readAlertsPage(lab::Session& session, const lab::NodeSpec& n
 QList<Card> readDecisionsPage(const RunHistory& history, lab::Session& session, const std::string& node)
 {
     const auto snapshot = session.snapshot();
-    const auto view = std::ranges::find(snapshot.nodes, node, &lab::NodeView::name);
+    const auto* view = snapshot.node(node);
     return groupCards(history.deliveries(), QString::fromStdString(node), snapshot.now, snapshot.startedAt,
-        view == snapshot.nodes.end() || isProcessDown(*view));
+        view == nullptr || isProcessDown(*view));
 }
 
 /// One inspector page of the window.

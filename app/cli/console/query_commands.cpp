@@ -43,7 +43,7 @@ Result<lab::StepChart> parseQueryArguments(const CommandCall& call, std::string 
         expression = expression.substr(1, expression.size() - 2);
     if (expression.empty())
         return rejectCommand(
-            call.usageError().value().message + " For example: " + call.command.name + ' ' + (*node)->name + " up");
+            call.usageError().error().message + " For example: " + call.command.name + ' ' + (*node)->name + " up");
     return lab::StepChart{.title = {}, .node = (*node)->name, .expression = std::move(expression)};
 }
 
@@ -191,6 +191,7 @@ CommandResponse runSamplesCommand(const CommandCall& call)
             continue;
         }
         std::vector<json::Value> series;
+        series.reserve((*data)["result"].size());
         for (std::size_t i = 0; i < (*data)["result"].size(); ++i)
             series.push_back((*data)["result"].at(i));
         if (std::ranges::any_of(series, hasTarget)) // the servers' own samples would only distract then

@@ -3,6 +3,7 @@
 #include "explain/history/trace.h"
 #include "host/vocabulary.h"
 #include "lab/words/event_text.h"
+#include "tracking/event_fields.h"
 
 #include <algorithm>
 
@@ -11,7 +12,7 @@ namespace halab::app {
 std::string describeNotableEvent(const Event& event)
 {
     if (event.kind == kind::configReloaded && !event.fieldBool("ok"))
-        return event.node + ": " + lab::formatEventBrief(event) + ": " + event.fieldText("error");
+        return event.node + ": " + lab::formatEventBrief(event) + ": " + field::error(event);
     const auto notable = lab::formatNotableEvent(event);
     return notable.empty() ? notable : lab::prefixWithNode(event, notable);
 }
@@ -25,7 +26,6 @@ void RunHistory::add(const Event& event)
             events.pop_front();
     };
     m_states.add({event});
-    m_deliveries.onEvent(event);
     if (!describeNotableEvent(event).empty())
         keep(m_notableEvents, notableEventsMax);
     if (std::ranges::count(diagnosisKinds, event.kind) > 0)

@@ -4,7 +4,6 @@
 // see, and keeps a limited number of them.
 
 #include "common/node_state/state_history.h"
-#include "explain/delivery_tracker.h"
 
 #include <deque>
 #include <vector>
@@ -20,7 +19,7 @@ public:
     void clear() { *this = {}; }
 
     const StateHistory& states() const { return m_states; }
-    const explain::DeliveryTracker& deliveries() const { return m_deliveries; }
+    const tracking::DeliveryTracker& deliveries() const { return m_states.alerting().deliveries(); }
     /// Returns the latest events that have a description for live display, oldest first.
     const std::deque<Event>& notableEvents() const { return m_notableEvents; }
     /// Returns the latest events that explain::explainTrace() reads, oldest first.
@@ -28,7 +27,6 @@ public:
 
 private:
     StateHistory m_states;
-    explain::DeliveryTracker m_deliveries;
     std::deque<Event> m_notableEvents, m_diagnosisEvents;
 };
 

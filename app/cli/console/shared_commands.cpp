@@ -8,7 +8,7 @@
 
 namespace halab::app {
 
-void addSharedCommands(CommandSet& commands, const RunHistory& history)
+void addSharedCommands(CommandSet& commands, const RunHistory& history, ConsoleCluster& cluster)
 {
     addFaultCommands(commands);
     addPageCommands(commands, history);
@@ -17,7 +17,7 @@ void addSharedCommands(CommandSet& commands, const RunHistory& history)
     addNodeFileCommands(commands);
     addSilenceCommands(commands);
     addGuideCommands(commands);
-    addDesignCommands(commands);
+    addDesignCommands(commands, cluster);
 }
 
 bool hasUndo(const lab::Exercise& exercise) { return exercise.isCluster() || exercise.isChallenge(); }

@@ -5,7 +5,7 @@
 #include "cli/console/node_request.h"
 #include "cli/console/shared_commands.h"
 #include "common/cards/answer_cards.h"
-#include "common/output_file.h"
+#include "common/output/output_file.h"
 #include "exercise/exercise.h"
 #include "host/disk.h"
 #include "lab/silence_file.h"
@@ -86,7 +86,7 @@ CommandResponse createSilence(const CommandCall& call)
     const auto node = call.node();
     HALAB_TRY(node);
     if (call.words.size() < 2)
-        return rejectCommand(call.usageError().value().message + " A matcher looks like alertname=InstanceDown.");
+        return rejectCommand(call.usageError().error().message + " A matcher looks like alertname=InstanceDown.");
     auto arguments = parseSilenceArguments({call.words.begin() + 1, call.words.end()});
     HALAB_TRY(arguments);
     const auto duration = arguments->duration.value_or(defaultDuration);
@@ -169,7 +169,7 @@ CommandResponse importSilencesFile(const CommandCall& call)
     while (const auto send = std::exchange(sendNext, nullptr))
         send();
     HALAB_TRY(result);
-    const auto summary = "Silences imported: " + std::to_string(result->acceptedCount) + ".";
+    auto summary = "Silences imported: " + std::to_string(result->acceptedCount) + ".";
     if (!result->rejections.empty())
         return rejectCommand(summary + " " + name + " has refused the others: " + result->rejections.front());
     return summary;

@@ -2,8 +2,8 @@
 
 #include "base/i18n.h"
 #include "base/text.h"
+#include "base/text_wrap.h"
 #include "cluster/nodes/faults.h"
-#include "common/text_wrap.h"
 #include "exercise/exercise.h"
 #include "lab/action_wording.h"
 

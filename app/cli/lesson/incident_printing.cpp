@@ -1,10 +1,10 @@
 #include "cli/lesson/incident_printing.h"
 
 #include "base/i18n.h"
+#include "base/text_wrap.h"
 #include "cli/cluster_text.h"
 #include "common/node_state/state_history.h"
 #include "common/node_state/story_part.h"
-#include "common/text_wrap.h"
 #include "lab/pilot/variation_run.h"
 #include "lab/words/step_story.h"
 

@@ -11,6 +11,8 @@
 #include "cli/lesson/terminal_lesson.h"
 #include "common/incident_texts.h"
 #include "exercise/exercise.h"
+#include "host/world.h"
+#include "lab/loading/loader.h"
 #include "lab/pilot/skipping_speed.h"
 
 #include <algorithm>
@@ -58,13 +60,7 @@ void TerminalLesson::addGuideControls()
         });
     add("solve", "", "Lets the lab do this step, without its points.", true,
         [this](const CommandCall&) { return requestSolution(); });
-    add("startover", "", "Restarts the exercise. You keep your best score.", false, [this](const CommandCall&) {
-        return confirm(I18n::tr("The exercise starts again with step 1. You keep your best score."), [this] {
-            m_hasStartedOver = true;
-            m_options.resume = {};
-            m_controller.open(m_options);
-        });
-    });
+    addRestartCommands();
     add("try", "", "Shows a command for the real tools, and puts it into the history.", false,
         [this](const CommandCall&) { return showTryIt(); });
     add("production", "", "Shows a related command for your real servers.", false,
@@ -74,6 +70,55 @@ void TerminalLesson::addGuideControls()
         .scope = hasUndo,
         .actsOnStep = true,
         .run = [this](const CommandCall& call) { return undoLastChange(m_controller, call.session); }});
+}
+
+void TerminalLesson::addRestartCommands()
+{
+    m_commands.add({.name = "startover",
+        .summary = "Restarts an exercise, and keeps your best score. Returns a cluster to its saved state.",
+        .run = [this](const CommandCall&) { return startOver(); }});
+    m_commands.add({.name = "draft",
+        .arguments = "[restore|discard]",
+        .summary = "Shows, restores or deletes the unsaved changes of an earlier run of this cluster.",
+        .group = ConsoleCommand::Group::Design,
+        .scope = isClusterLab,
+        .run = [this](const CommandCall& call) { return handleDraft(call); }});
+}
+
+CommandResponse TerminalLesson::startOver()
+{
+    if (session().exercise().isCluster())
+        return confirm(I18n::tr("The cluster starts again. You lose the changes that you have not saved."),
+            [this] { reopenCluster(m_cluster.discardChanges()); });
+    return confirm(I18n::tr("The exercise starts again with step 1. You keep your best score."), [this] {
+        m_hasStartedOver = true;
+        m_options.resume = {};
+        m_controller.open(m_options);
+    });
+}
+
+CommandResponse TerminalLesson::handleDraft(const CommandCall& call)
+{
+    if (call.text == "discard")
+        return m_cluster.discardOfferedDraft();
+    if (call.text.empty()) {
+        const auto offer = m_cluster.offerDraft();
+        return offer.empty() ? "This cluster has no draft from an earlier run." : offer;
+    }
+    const auto folder = call.text == "restore" ? m_cluster.restoreOfferedDraft() : call.usageError();
+    HALAB_TRY(folder);
+    reopenCluster(*folder);
+    return m_status ? "The draft is restored." : "";
+}
+
+void TerminalLesson::reopenCluster(const std::string& folder)
+{
+    auto options = m_options;
+    options.labFolder = folder;
+    const auto timings = lab::summarizeExercise(makeMachineHost()->host().disk(), folder).timings;
+    if (std::ranges::count(timings, options.timing) == 0)
+        options.timing.clear();
+    m_controller.open(options);
 }
 
 void TerminalLesson::addViewCommands()
@@ -150,7 +195,7 @@ void TerminalLesson::addTimeCommands()
         .aliases = {"?"},
         .run = [this](const CommandCall& call) { return printHelp(m_page, m_commands, call); }});
     m_commands.add({.name = "quit",
-        .summary = "Leaves the lab. Finished steps are saved.",
+        .summary = "Leaves the lab. Finished steps are saved, and unsaved changes to a cluster are kept in a draft.",
         .aliases = {"exit", "q"},
         .run = [this](const CommandCall&) {
             m_hasQuit = true;

@@ -4,10 +4,10 @@
 #include "cli/lab_play.h"
 #include "cli/lesson/line_editor.h"
 #include "common/data_folder.h"
+#include "common/labs/user_labs.h"
 #include "common/progress/incident_choice.h"
 #include "common/progress/saved_runs.h"
 #include "common/terminal.h"
-#include "common/user_labs.h"
 #include "exercise/exercise.h"
 #include "host/fast_forward.h"
 #include "lab/loading/course.h"
@@ -138,11 +138,14 @@ void printFarewell(TerminalLesson& lesson, const std::string& name, const std::s
 {
     auto& page = lesson.page();
     const auto& runner = lesson.session().runner();
-    if (const auto incident = runner.view().incident)
+    if (lesson.hasDraft())
+        page.text(formatText(
+            I18n::tr("Your unsaved changes are kept in a draft. `halab run %1` offers them again."), {name}));
+    else if (const auto incident = runner.view().incident)
         printIncidentFarewell(page, *incident, name, progressId);
     else if (runner.isFinished() && !next.empty())
         page.text(formatText(I18n::tr("Next: `halab run %1`"), {next}));
-    else if (const auto saved = progressId.isEmpty() ? std::nullopt : SavedRuns::load(progressId))
+    else if (const auto saved = !lesson.storesProgress() ? std::nullopt : SavedRuns::load(progressId))
         page.text(formatText(I18n::tr("Your progress is saved. `halab run %1` continues at step %2."),
             {name, std::to_string(saved->steps.size() + 1)}));
 }
@@ -165,7 +168,7 @@ Result<int> playAtPrompt(LessonRequest request)
                                .hasColour = terminal::supportsColour()},
                               .runShell = [&](const QStringList& arguments) { return runShell(lesson, arguments); },
                               .remember = LineEditor::addToHistory},
-        progressId);
+        progressId, request.ownFolder);
     const auto position = findCoursePosition(request.options.labFolder);
     HALAB_TRY(lesson.open(request.options, position.number, request.open));
     editor.emplace([&lesson](const std::string& lineStart) { return lesson.complete(lineStart); });

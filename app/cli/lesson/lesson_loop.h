@@ -12,6 +12,7 @@ namespace halab::app {
 struct LessonRequest {
     lab::SessionOptions options;
     std::string name; ///< What the user has called the lab, for the command that continues it.
+    std::string ownFolder = {}; ///< The user's folder that `save` may update, or an empty string.
     /// If true, the run continues the student's stored progress, where its timing and seed allow, and updates it.
     bool sharesProgress = true;
     TerminalLesson::RunOpener open = lab::journal::open;

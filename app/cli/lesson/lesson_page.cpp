@@ -2,8 +2,8 @@
 
 #include "base/display_escape.h"
 #include "base/text.h"
+#include "base/text_wrap.h"
 #include "common/inline_markdown.h"
-#include "common/text_wrap.h"
 #include "exercise/code_blocks.h"
 #include "redact/messages.h"
 

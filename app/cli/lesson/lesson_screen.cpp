@@ -12,6 +12,7 @@
 #include "host/vocabulary.h"
 #include "lab/words/event_text.h"
 #include "lab/words/incident_words.h"
+#include "tracking/event_fields.h"
 
 #include <algorithm>
 #include <iterator>
@@ -33,8 +34,8 @@ bool isCommandOrItsResult(const Event& event)
 bool isSameChangeInReverse(const Event& first, const Event& second)
 {
     return first.kind == kind::linkChanged && second.kind == kind::linkChanged &&
-        first.fieldText("from") == second.fieldText("to") && first.fieldText("to") == second.fieldText("from") &&
-        first.fieldText("state") == second.fieldText("state");
+        field::from(first) == field::to(second) && field::to(first) == field::from(second) &&
+        field::state(first) == field::state(second);
 }
 
 /// Returns the command that removes the obstacle, or an empty string.
@@ -120,7 +121,7 @@ void LessonScreen::printEvents(const lab::Snapshot& snapshot)
     const auto events = std::exchange(m_run.pendingEvents, {});
     const bool isReadingResult = m_run.hasShownStepResult && m_step && !m_showsRoutineEvents;
     for (auto event = events.begin(); event != events.end(); ++event) {
-        if (isReadingResult && event->fieldText("by") == lab::actorName(lab::Actor::Solve))
+        if (isReadingResult && field::actor(*event) == lab::actorName(lab::Actor::Solve))
             continue; // the rest of what `play` does
         const bool isFailure =
             event->kind == kind::nodeFailed || (event->kind == kind::configReloaded && !event->fieldBool("ok"));
@@ -156,7 +157,7 @@ void LessonScreen::printNotifications(const lab::Snapshot& snapshot)
                 (one.kind == Failed && one.attempts > 1);
             if (!isRoutine)
                 m_page.text(formatText(I18n::tr("%1: %2 (%3), from %4", "a receiver, an alert, its state, the sender"),
-                                {node.name, one.title, explain::notificationKindText(one.kind), one.sender}),
+                                {node.name, one.title, tracking::notificationKindText(one.kind), one.sender}),
                     LessonPage::Tone::Plain, timedPrefix(snapshot, one.at, "◆"));
         }
     }

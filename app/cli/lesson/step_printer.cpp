@@ -94,6 +94,10 @@ void StepPrinter::printTask(const lab::Snapshot& snapshot, const std::vector<std
     m_page.markdown(step.text);
     for (const auto& note : commandNotes)
         m_page.text(note);
+    if (!step.browser.url.empty() && !step.isDone()) {
+        m_page.markdown(step.browser.text);
+        m_page.shellCommand(step.browser.url); // never wrapped, so a terminal can open it
+    }
     if (std::ranges::any_of(step.checks, isListedCheck) || !step.rounds.empty())
         m_page.gap();
     for (const auto& check : step.checks) {

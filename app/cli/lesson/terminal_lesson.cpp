@@ -59,7 +59,7 @@ bool isNo(const std::string& line)
 
 } // namespace
 
-TerminalLesson::TerminalLesson(Terminal terminal, QString progressId)
+TerminalLesson::TerminalLesson(Terminal terminal, QString progressId, const std::string& ownFolder)
     : m_terminal(std::move(terminal))
     , m_progressId(std::move(progressId))
     , m_page(m_terminal.output)
@@ -69,11 +69,13 @@ TerminalLesson::TerminalLesson(Terminal terminal, QString progressId)
               return describeStepCommands(m_commands, session().exercise(), guide, step);
           },
           [this] { printIncidentReplay(m_page, session().exercise()); })
+    , m_cluster(ownFolder, [this](const std::string& text) { m_page.text(text, LessonPage::Tone::Warning); })
+    , m_progress([this](const std::string& text) { m_page.text(text, LessonPage::Tone::Warning); })
     , m_controller(*this)
 {
     addGuideControls();
     addViewCommands();
-    addSharedCommands(m_commands, m_history);
+    addSharedCommands(m_commands, m_history, m_cluster);
     addTimeCommands();
     addIncidentCommands();
 }
@@ -110,6 +112,8 @@ Status TerminalLesson::open(lab::SessionOptions options, const std::string& numb
             {std::to_string(options.resume.steps.size() + 1)}));
     if (const auto note = session().snapshot().guide.resumeNote; !note.empty())
         m_page.text(note);
+    if (const auto offer = m_cluster.offerDraft(); !offer.empty())
+        m_page.text(offer, LessonPage::Tone::Warning);
     return {};
 }
 
@@ -130,7 +134,11 @@ void TerminalLesson::onRunOpening()
     m_skipUntil.reset();
 }
 
-void TerminalLesson::onRunStarted() { session().run(m_speed, lab::RunUntil::Nothing); }
+void TerminalLesson::onRunStarted()
+{
+    m_cluster.begin(session());
+    session().run(m_speed, lab::RunUntil::Nothing);
+}
 
 CommandResponse TerminalLesson::confirm(const std::string& question, std::function<void()> action)
 {
@@ -142,6 +150,7 @@ CommandResponse TerminalLesson::confirm(const std::string& question, std::functi
 void TerminalLesson::enter(const std::string& line)
 {
     const auto typed = trimSpace(line);
+    m_cluster.restoreEdits(session()); // even if the lab is not ready, because the line may change the same files
     const auto confirmed = std::exchange(m_confirmedAction, nullptr);
     if (confirmed && isYes(typed))
         confirmed();
@@ -176,7 +185,7 @@ CommandResponse TerminalLesson::executePipe(const std::string& line, const std::
     if (reader.empty())
         return rejectCommand(I18n::tr("Name a program after the pipe, such as `grep error` or `less`."));
     CommandResponse response;
-    const auto output = m_page.capture([&] {
+    auto output = m_page.capture([&] {
         response = executeLabCommand(line, true);
         if (response && !response->empty())
             m_page.response(*response);
@@ -213,6 +222,8 @@ CommandResponse TerminalLesson::executeLabCommand(std::string line, bool isPiped
             return rejectCommand(I18n::tr("The lab is busy. Try again in a moment."));
     }
     auto response = m_commands.execute(session(), line, guide.moveRules(), isPiped);
+    if (m_status)
+        m_cluster.updateDraft(session());
     if (command == nullptr)
         response.error().message += ' ' +
             (question != nullptr && !m_screen.navigation().destination()
@@ -242,6 +253,8 @@ void TerminalLesson::update()
         if (!isPaused())
             session().run(m_speed, lab::RunUntil::Nothing);
     }
+    if (session().runner().isReady())
+        m_cluster.restoreEdits(session());
     const auto snapshot = m_controller.snapshot();
 
     m_screen.update(snapshot);

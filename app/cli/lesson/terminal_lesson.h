@@ -4,6 +4,7 @@
 // stores the progress. It does not touch the terminal or let time pass: lesson_loop.h and the tests do that.
 
 #include "cli/console/command_set.h"
+#include "cli/console/console_cluster.h"
 #include "cli/console/run_history.h"
 #include "cli/lesson/lesson_screen.h"
 #include "common/progress/lab_progress.h"
@@ -31,8 +32,9 @@ public:
     using RunOpener =
         std::function<Result<std::unique_ptr<lab::journal::JournaledSession>>(const lab::SessionOptions&)>;
 
-    /// `progressId` is the lab's key in the stored progress. If it is empty, no progress is stored.
-    TerminalLesson(Terminal terminal, QString progressId);
+    /// `progressId` is the lab's key in the stored progress. If it is empty, no progress is stored. `ownFolder` is as
+    /// for ConsoleCluster.
+    TerminalLesson(Terminal terminal, QString progressId, const std::string& ownFolder = {});
     ~TerminalLesson() override;
     TerminalLesson(const TerminalLesson&) = delete;
     TerminalLesson& operator=(const TerminalLesson&) = delete;
@@ -52,6 +54,8 @@ public:
     lab::journal::JournaledSession& session() const { return *m_controller.run(); }
     const LessonScreen& screen() const { return m_screen; }
     LessonPage& page() { return m_page; }
+    bool hasDraft() const { return m_cluster.hasDraft(); }
+    bool storesProgress() const { return !m_progressId.isEmpty() && !m_progress.isFailing(); }
     std::string prompt() const;
     std::vector<std::string> complete(const std::string& lineStart) const;
     /// Returns the lab time that may pass before update() must end a `wait`.
@@ -61,7 +65,7 @@ private:
     void onEditsWouldBeLost() override;
     void onRunOpening() override;
     void onRunStarted() override;
-    void onRunFailed(const Error& error) override { m_status = tl::unexpected(error); }
+    void onRunFailed(const Error& error) override { m_status = std::unexpected(error); }
     void onRequestRejected(const std::string& reason) override { m_page.text(reason, LessonPage::Tone::Warning); }
     void onNotice(const std::string& text) override { m_page.text(text); }
 
@@ -77,6 +81,10 @@ private:
 
     // In lesson_commands.cpp.
     void addGuideControls();
+    void addRestartCommands();
+    CommandResponse startOver();
+    CommandResponse handleDraft(const CommandCall& call);
+    void reopenCluster(const std::string& folder);
     void addViewCommands();
     void addTimeCommands();
     CommandResponse answer(const std::string& text) const;
@@ -97,6 +105,7 @@ private:
     LessonPage m_page;
     RunHistory m_history;
     LessonScreen m_screen;
+    ConsoleCluster m_cluster;
     CommandSet m_commands;
     ProgressRecorder m_progress;
     lab::SessionOptions m_options;

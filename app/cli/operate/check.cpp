@@ -3,7 +3,7 @@
 #include "observe/check.h"
 
 #include "base/flags.h"
-#include "base/word_wrap.h"
+#include "base/text_wrap.h"
 #include "cli/commands.h"
 #include "cli/lab_play.h"
 #include "cli/operate/check_output.h"
@@ -22,10 +22,10 @@
 #include "host/world.h"
 #include "lab/loading/loader.h"
 #include "lint/accepted.h"
+#include "lint/files/scrap_check.h"
 #include "lint/formats.h"
 #include "lint/linter.h"
 #include "lint/rule.h"
-#include "lint/scrap_check.h"
 #include "lint/server_facts.h"
 #include "lint/tried_repairs.h"
 #include "observe/address.h"
@@ -48,7 +48,8 @@ constexpr char checkDescription[] =
     "add the comment \"# halab: allow RULE\" to the line or above it, or list it in .halab.yaml. "
     "With addresses (http://prometheus-1:9090 http://alertmanager-1:9093) it asks running servers instead. It only "
     "reads "
-    "from them, a few requests a second. Exit code: 0 no errors, 1 errors or a broken file, 2 nothing could be read.";
+    "from them, a few requests a second. Exit code: 0 no errors, 1 errors or a broken file, 2 an error is "
+    "not certain, or nothing could be read.";
 
 constexpr char readableInputsHint[] =
     "\nName a whole alertmanager.yml or prometheus.yml, or what starts the servers: a compose "
@@ -109,7 +110,7 @@ Result<deploy::DeploymentInput> readCheckInput(
         names.emplace_back(".");
     const auto lab = names.size() == 1 ? findLab(names.front()) : fail(ErrorKind::NotFound, {});
     if (!lab && names.size() == 1 && isLabNumber(names.front()))
-        return tl::unexpected(lab.error());
+        return std::unexpected(lab.error());
     if (!lab)
         return readDeploymentFiles(disk, names, fileOptions);
     auto files = deploy::collectFiles(disk, {*lab});

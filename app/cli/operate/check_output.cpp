@@ -2,9 +2,11 @@
 
 #include "base/text.h"
 #include "base/text_file.h"
+#include "base/text_wrap.h"
 #include "base/unzip.h"
 #include "common/next_command.h"
 #include "common/terminal.h"
+#include "convert/selection.h"
 #include "deploy/paths.h"
 #include "lint/formats.h"
 #include "lint/rule_table.h"
@@ -78,31 +80,58 @@ std::string formatServerCounts(const deploy::Deployment& deployment)
                                   : prometheusText + " and " + alertmanagerText;
 }
 
-/// Returns a text such as "1 error and 2 warnings". Omits severities below `failOn`.
-std::string formatFindingCounts(const std::vector<lint::CheckFinding>& findings, lint::Severity failOn)
+/// Returns a text such as "1 error and 2 warnings".
+std::string formatFindingCounts(const std::vector<lint::CheckFinding>& findings)
 {
     using lint::Severity;
     std::vector<std::string> out;
     for (const Severity severity : {Severity::Error, Severity::Warning, Severity::Hint}) {
         const auto count = std::ranges::count(findings, severity, &lint::CheckFinding::severity);
         const std::string name(lint::severityName(severity));
-        if (count > 0 && severity <= failOn)
+        if (count > 0)
             out.push_back(formatCountWithNoun(static_cast<std::size_t>(count), name, name + "s"));
     }
     return lint::joinWithAnd(out);
 }
 
-/// Prints the findings as text, the most severe first.
+/// Returns the number of rows that `text` takes at least in a terminal of this width.
+std::size_t countTerminalRows(const std::string& text, int columns)
+{
+    std::size_t out = 0;
+    for (const std::string& line : splitAt(text, '\n'))
+        out += wrapText(line, columns, 0).size();
+    return out;
+}
+
+/// Prints the findings as text, the most severe first. Repeats that one at the end if a terminal may have scrolled it
+/// away.
 void printTextFindings(std::vector<lint::CheckFinding> findings, const lint::CheckCoverage& coverage, bool isVerbose)
 {
+    constexpr std::size_t visibleRowsMax = 17; // Of 24. The counts, the next command and the prompt follow.
     std::ranges::stable_sort(findings, {}, &lint::CheckFinding::severity);
     auto text = isVerbose ? lint::formatAsText(findings, coverage) : lint::formatAsBriefText(findings, coverage);
+    if (const auto columns = terminal::columns();
+        columns && !findings.empty() && countTerminalRows(text, *columns) > visibleRowsMax)
+        text += "\nStart with this:\n" + lint::formatAsBriefText({findings.front()}, {});
     if (!terminal::supportsColour())
         return terminal::page(text);
     // The formatter has escaped all control characters of the user's text.
     replaceAll(text, ": error: ", ": \033[0;31merror\033[0m: ");
     replaceAll(text, ": warning: ", ": \033[0;33mwarning\033[0m: ");
     terminal::colouredPage(text);
+}
+
+/// Returns the line that ends the text report with a command to run next, or an empty string if there is none.
+std::string suggestAfterCheck(const deploy::DeploymentInput& input, const std::vector<lint::CheckFinding>& findings)
+{
+    const bool isSingle = std::ranges::count(findings, lint::singleReplica.id, &lint::CheckFinding::rule) > 0;
+    if (std::string pair = isSingle ? suggestPair(input) : ""; !pair.empty())
+        return pair;
+    if (!findings.empty())
+        return "To learn more: halab check --explain " +
+            std::ranges::min_element(findings, {}, &lint::CheckFinding::severity)->rule + "\n";
+    const bool canDrill = !input.options.arguments.empty() && input.errors.empty() && convert::selectDeployment(input);
+    return canDrill ? "To simulate failures: halab drill " + input.options.arguments + "\n" : "";
 }
 
 } // namespace
@@ -190,11 +219,19 @@ int printCheckFindings(const deploy::DeploymentInput& input, const std::vector<l
         terminal::line("Accepted in " + suppressed.acceptFileName + ": " + suppressed.accepted + ".");
     if (!suppressed.intentional.empty() && isText)
         terminal::line("The lab breaks these rules on purpose: " + suppressed.intentional + ".");
-    if (isText && std::ranges::count(findings, lint::singleReplica.id, &lint::CheckFinding::rule) > 0)
-        terminal::page(suggestPair(input));
-    const std::string reasons = formatFindingCounts(findings, output.failOn);
-    if (reasons.empty() && input.errors.empty())
-        return 0;
+    const bool fails = std::ranges::any_of(
+        findings, [&](const lint::CheckFinding& finding) { return finding.severity <= output.failOn; });
+    const std::string reasons = formatFindingCounts(findings);
+    if (isText && !fails && input.errors.empty() && !findings.empty())
+        terminal::line("Found " + reasons + " in " + formatServerCounts(deployment) + ".");
+    if (isText)
+        terminal::page(suggestAfterCheck(input, findings));
+    if (!fails && input.errors.empty()) {
+        const auto doubts = std::size_t(std::ranges::count_if(findings, &lint::CheckFinding::isUncertainError));
+        return doubts == 0 ? 0
+                           : reportCheckError(formatCountWithNoun(doubts, "possible error", "possible errors") +
+                                 ", marked \"This is not certain\". Supply what is missing, or accept the finding.");
+    }
     // An unreadable file fails the check, because it may hide worse problems.
     const std::string broken = formatCountWithNoun(input.errors.size(), "file", "files") + " that cannot be read";
     std::string summary = reasons.empty() ? broken : reasons + " in " + formatServerCounts(deployment);

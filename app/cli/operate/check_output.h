@@ -48,7 +48,8 @@ Result<SuppressedRules> removeAcceptedFindings(const Disk& disk, const std::vect
     const deploy::DeploymentInput& input, std::vector<lint::CheckFinding>& findings);
 
 /// Prints the findings and the coverage of the check. Returns exit code 1 if a finding reaches the severity
-/// `output.failOn` or a file could not be read, and prints that reason to standard error. Otherwise returns 0.
+/// `output.failOn` or a file could not be read, and prints that reason to standard error. Otherwise returns 2 if an
+/// error is uncertain, or else 0.
 int printCheckFindings(const deploy::DeploymentInput& input, const std::vector<lint::CheckFinding>& findings,
     const SuppressedRules& suppressed, const CheckOutputOptions& output, std::vector<std::string> conclusions = {});
 

@@ -12,7 +12,7 @@
 #include "common/lab_names.h"
 #include "common/language.h"
 #include "common/open_cluster.h"
-#include "common/output_file.h"
+#include "common/output/output_file.h"
 #include "common/terminal.h"
 #include "convert/design_deployment.h"
 #include "host/world.h"

@@ -2,19 +2,19 @@
 
 #include "base/display_escape.h"
 #include "base/flags.h"
-#include "base/ranges.h"
+#include "base/shell_quote.h"
 #include "base/text.h"
 #include "cli/commands.h"
 #include "cli/lab_play.h"
 #include "cli/operate/check_output.h"
-#include "cli/operate/drill_output.h"
+#include "cli/operate/drill_text.h"
 #include "cli/operate/server_query.h"
 #include "common/command_line.h"
 #include "common/data_folder.h"
 #include "common/deployment_files.h"
 #include "common/lab_names.h"
 #include "common/next_command.h"
-#include "common/output_file.h"
+#include "common/output/output_file.h"
 #include "common/terminal.h"
 #include "convert/selection.h"
 #include "deploy/paths.h"
@@ -26,7 +26,7 @@
 #include "lint/formats.h"
 #include "lint/rule.h"
 #include "observe/copy/cluster_copy.h"
-#include "rootcause/finding_aliases.h"
+#include "verdict/finding_aliases.h"
 
 #include <QDir>
 
@@ -81,7 +81,7 @@ Status parseShardFlag(std::string_view text, drill::DrillOptions& options)
     return {};
 }
 
-Result<rootcause::DrillInput> readDrillInputFromServers(const DrillArguments& request)
+Result<verdict::DrillInput> readDrillInputFromServers(const DrillArguments& request)
 {
     const auto cluster = queryServers(request.inputs, request.queryOptions);
     HALAB_TRY(cluster);
@@ -106,27 +106,27 @@ std::optional<std::string> findDrillableDeployment(deploy::DeploymentInput sourc
     const auto selected = convert::selectDeployment(source);
     for (std::size_t i = 0; selected && i < std::min(selected->otherNames.size(), attemptsMax); ++i) {
         source.options.deploymentName = selected->otherNames[i];
-        if (const auto input = rootcause::makeDrillInput(source); input && drill::buildScenario(input->cluster, 1))
+        if (const auto input = verdict::makeDrillInput(source); input && drill::buildScenario(input->cluster, 1))
             return selected->otherNames[i];
     }
     return std::nullopt;
 }
 
-Result<rootcause::DrillInput> readDrillInput(const Disk& disk, const DrillArguments& request)
+Result<verdict::DrillInput> readDrillInput(const Disk& disk, const DrillArguments& request)
 {
     const auto& names = request.inputs;
     const auto lab = names.size() == 1 ? findLab(names.front()) : fail(ErrorKind::NotFound, {});
     if (lab)
-        return rootcause::loadLabDrillInput(disk, *lab, request.timing);
+        return verdict::loadLabDrillInput(disk, *lab, request.timing);
     if (names.size() == 1 && isLabNumber(names.front()))
-        return tl::unexpected(lab.error());
+        return std::unexpected(lab.error());
     if (!request.timing.empty())
         return fail(ErrorKind::InvalidInput, "--timing is for labs, and " + names.front() + " is no lab");
     if (std::ranges::any_of(names, looksLikeAddress))
         return readDrillInputFromServers(request);
     const auto source = readDeploymentFiles(disk, names, request.fileOptions);
     HALAB_TRY(source);
-    auto input = rootcause::makeDrillInput(*source);
+    auto input = verdict::makeDrillInput(*source);
     for (const Error& error : source->errors)
         if (input || error.toString() != input.error().toString())
             reportDrillError(error.toString());
@@ -150,24 +150,24 @@ void showDrillProgress(std::size_t done, std::size_t total, const std::string& l
 }
 
 /// Returns true if `entry` accepts a rule of `halab check` that reports `cause`.
-bool acceptsCause(const lint::AcceptEntry& entry, const rootcause::RootCause* cause)
+bool acceptsCause(const lint::AcceptEntry& entry, const verdict::RootCause* cause)
 {
     return cause != nullptr && !entry.rule.empty() &&
         (entry.rule == explain::canonicalCauseName(cause->keyword) ||
-            containsValue(cause->checkRules, std::string_view(entry.rule))) &&
+            std::ranges::contains(cause->checkRules, std::string_view(entry.rule))) &&
         (entry.node.empty() || lint::isAmongSubjects(entry.node, cause->explanation.subjects));
 }
 
 /// Records in `output` which findings .halab.yaml accepts, and warns about entries that match no finding.
 void markAcceptedFindings(const Disk& disk, const AcceptedFindingsFile& file, const DrillArguments& request,
-    const rootcause::DrillInput& input, DrillOutput& output)
+    const verdict::DrillInput& input, DrillOutput& output)
 {
     using lint::matchesAcceptPattern;
     auto& report = output.result.report;
     if (file.entries.empty())
         return;
     output.acceptFileName = file.fileName;
-    const auto aliases = rootcause::listFindingAliases(input, report.findings);
+    const auto aliases = verdict::listFindingAliases(input, report.findings);
     for (const auto& entry : file.entries) {
         const auto matchesId = [&](const std::string& id) { return matchesAcceptPattern(entry.drill, id); };
         const auto matchesPath = [&](const std::string& name) {
@@ -245,6 +245,24 @@ Status prepareRecordingFolder(const std::string& folder)
     return checkOutputFile(folder + "/finding.halab", OutputKind::Recording);
 }
 
+/// Returns the line that ends the text report with a command to run next, or an empty string if there is none.
+std::string suggestAfterDrill(
+    const DrillArguments& request, const verdict::DrillInput& input, const DrillOutput& output)
+{
+    const std::string& deployment = request.fileOptions.deploymentName;
+    const std::string command = "halab drill " +
+        (input.lab ? quotedForShell(request.inputs.front()) : input.source.options.arguments) +
+        (deployment.empty() ? "" : " --deployment=" + quotedForShell(deployment)) +
+        (request.timing.empty() ? "" : " --timing=" + quotedForShell(request.timing));
+    if (std::string pair = suggestPair(input.source); !pair.empty() || input.source.deployment.isRunning)
+        return pair;
+    if (!groupOpenFindings(output).empty())
+        return output.recordingPaths.empty() ? "To watch it happen: " + command + " --save=findings\n" : "";
+    return output.defaultExitCode() == exitPass && output.options.simultaneousFailures == 1
+        ? "To try two failures at once: " + command + " --failures=2\n"
+        : "";
+}
+
 int runDrill(const DrillArguments& request)
 {
     const auto machine = makeMachineHost();
@@ -272,7 +290,7 @@ int runDrill(const DrillArguments& request)
     };
 
     watchInterrupt();
-    rootcause::DeploymentDrill drill(std::move(*input), request.options);
+    verdict::DeploymentDrill drill(std::move(*input), request.options);
     const auto progress = [&] {
         showDrillProgress(
             drill.completedRunCount(), drill.runCount(), drill.isAnalyzing() ? "runs; looking for causes" : "runs");
@@ -294,7 +312,8 @@ int runDrill(const DrillArguments& request)
         ? Status()
         : saveRecordings(*scenario, request.recordingFolder, output);
     if (request.format == "text")
-        terminal::page(output.render(request.format) + suggestPair(drill.input().source));
+        terminal::page(
+            output.render(request.format) + (scenario ? suggestAfterDrill(request, drill.input(), output) : ""));
     else
         terminal::verbatim(output.render(request.format));
     const int code = output.exitCode();
@@ -302,7 +321,7 @@ int runDrill(const DrillArguments& request)
         reportDrillError("interrupted");
     else if (code != exitPass && output.result.report.outcome == drill::DrillReport::Outcome::NothingFound)
         reportDrillError("not everything was tried and judged, as --fail-on=incomplete requires");
-    else if (code != exitPass)
+    else if (code != exitPass && (request.format != "text" || !terminal::columns())) // else it stands just above
         reportDrillError(escapeLineForDisplay(output.result.report.headline));
     if (!scenario && !output.isInterrupted && !drill.input().lab && !drill.input().source.deployment.isRunning)
         terminal::errorPage("Try: " + suggestNextCommand(drill.input().source, {}) + "\n");

@@ -4,7 +4,7 @@
 #include "explain/cause_catalog.h"
 #include "explain/teaching_exercise.h"
 #include "lint/formats.h"
-#include "rootcause/judge.h"
+#include "verdict/judge.h"
 
 #include <array>
 
@@ -15,14 +15,6 @@ namespace {
 using drill::DrillCell, drill::DrillFinding, drill::promises, drill::DrillReport, drill::DrillRow;
 
 std::int64_t roundedSeconds(Duration duration) { return std::chrono::round<std::chrono::seconds>(duration).count(); }
-
-void writeStringArray(json::Writer& out, std::string_view key, const std::vector<std::string>& texts)
-{
-    out.key(key).beginArray();
-    for (const std::string& text : texts)
-        out.string(text);
-    out.endArray();
-}
 
 void writeFailures(json::Writer& out, const std::vector<drill::DrillFailure>& failures)
 {
@@ -36,7 +28,7 @@ void writeFailures(json::Writer& out, const std::vector<drill::DrillFailure>& fa
     out.endArray();
 }
 
-void writeCause(json::Writer& out, const rootcause::RootCause& cause)
+void writeCause(json::Writer& out, const verdict::RootCause& cause)
 {
     out.field("cause", cause.keyword).field("cause_name", explain::canonicalCauseName(cause.keyword));
     explain::writeExerciseField(out, cause.keyword);
@@ -51,8 +43,8 @@ void writeCause(json::Writer& out, const rootcause::RootCause& cause)
     out.key("changes").beginArray();
     for (const auto& lines : cause.repair->changedLines) {
         out.beginObject().field("file", lines.location.file).field("line", lines.location.line);
-        writeStringArray(out, "before", lines.before);
-        writeStringArray(out, "after", lines.after);
+        out.key("before").stringArray(lines.before);
+        out.key("after").stringArray(lines.after);
         out.endObject();
     }
     out.endArray().endObject();
@@ -66,8 +58,8 @@ void writeFinding(json::Writer& out, const DrillOutput& output, std::size_t inde
         .field("message", finding.headline)
         .field("afterwards", finding.isAfterRecovery);
     writeFailures(out, finding.run.failures);
-    writeStringArray(out, "alerts", finding.alerts);
-    writeStringArray(out, "receivers", finding.receivers);
+    out.key("alerts").stringArray(finding.alerts);
+    out.key("receivers").stringArray(finding.receivers);
     out.key("story").beginArray();
     for (const auto& line : finding.story)
         out.beginObject()
@@ -117,7 +109,7 @@ void writeDelivery(json::Writer& out, const drill::DeliveryRow& row)
 {
     static constexpr std::array states{"arrives", "discarded", "not-judged", "not-sent", "not-received", "muted",
         "inhibited", "send-fails", "cannot-fire"};
-    writeStringArray(out.beginObject().field("title", row.title).field("routes", row.routes), "rules", row.rules);
+    out.beginObject().field("title", row.title).field("routes", row.routes).key("rules").stringArray(row.rules);
     out.key("receivers").beginArray();
     for (const auto& outcome : row.outcomes) {
         out.beginObject()
@@ -184,14 +176,14 @@ std::string renderDrillJson(const DrillOutput& output)
     out.key("deliveries").beginArray();
     for (const auto& row : report.deliveries)
         writeDelivery(out, row);
-    writeStringArray(out.endArray(), "caveats", describeCaveats(report, report.doubts.size()));
+    out.endArray().key("caveats").stringArray(describeCaveats(report, report.doubts.size()));
     writeDoubts(out, report);
-    writeVerdict(out, rootcause::makeVerdict(output.result));
+    writeVerdict(out, verdict::makeVerdict(output.result));
     out.key("rows").beginArray();
     for (const DrillRow& row : report.rows)
         writeRow(out, report, row);
-    writeStringArray(out.endArray(), "assumed", report.assumptions);
-    writeStringArray(out, "notTried", report.notTested);
+    out.endArray().key("assumed").stringArray(report.assumptions);
+    out.key("notTried").stringArray(report.notTested);
     return out.endObject().take() + "\n";
 }
 

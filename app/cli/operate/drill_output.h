@@ -3,7 +3,7 @@
 // Formats the result of `halab drill` in the output formats of `halab check`. The output does not depend on the machine
 // or its clock, and user-supplied text is escaped.
 
-#include "rootcause/deployment_drill.h"
+#include "verdict/deployment_drill.h"
 
 #include <map>
 #include <string>
@@ -19,7 +19,7 @@ enum class DrillFailOn {
 };
 
 struct DrillOutput {
-    rootcause::DeploymentDrillResult result;
+    verdict::DeploymentDrillResult result;
     drill::DrillOptions options = {};
     SourceLocation defaultLocation = {}; ///< Used for findings without a source location.
     /// For each accepted finding, the reason given in .halab.yaml. Keyed by index in DrillReport::findings.

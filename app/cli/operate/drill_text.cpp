@@ -5,13 +5,13 @@
 #include "base/display_escape.h"
 #include "base/edit/annotated_line.h"
 #include "base/text.h"
-#include "base/word_wrap.h"
+#include "base/text_wrap.h"
 #include "cli/operate/verdict_output.h"
 #include "explain/cause_catalog.h"
 #include "explain/teaching_exercise.h"
 #include "lint/formats.h"
 #include "lint/rule_table.h"
-#include "rootcause/judge.h"
+#include "verdict/judge.h"
 
 #include <algorithm>
 #include <array>
@@ -30,7 +30,7 @@ std::string wrapSanitizedParagraph(const std::string& prefix, std::string_view t
     return wrapWithPrefix(prefix, escapeLineForDisplay(text));
 }
 
-std::string formatQuotedLocation(const rootcause::QuotedLocation& quoted)
+std::string formatQuotedLocation(const verdict::QuotedLocation& quoted)
 {
     return "         " +
         escapeLineForDisplay(formatCompilerLocation(quoted.location) +
@@ -38,7 +38,7 @@ std::string formatQuotedLocation(const rootcause::QuotedLocation& quoted)
         "\n";
 }
 
-std::string formatChangedLines(const rootcause::DrillRepair& repair)
+std::string formatChangedLines(const verdict::DrillRepair& repair)
 {
     std::string out;
     for (const auto& lines : repair.changedLines) {
@@ -57,14 +57,14 @@ std::string formatExerciseLine(std::string_view causeId)
 }
 
 /// Returns the label of the advice. Only advice that the drill has run with success is said to help.
-const char* adviceLabel(const rootcause::RootCause& cause)
+const char* adviceLabel(const verdict::RootCause& cause)
 {
     if (!cause.repair)
         return "  Maybe: ";
     return cause.isAdviceProven() ? "  Helps: " : "  Fails: ";
 }
 
-std::string formatCause(const rootcause::RootCause& cause)
+std::string formatCause(const verdict::RootCause& cause)
 {
     return wrapSanitizedParagraph("  Why:   ", cause.explanation.text) +
         joined(cause.locations, "", formatQuotedLocation) + wrapSanitizedParagraph(adviceLabel(cause), cause.advice) +
@@ -130,11 +130,11 @@ void shortenPath(std::string& path)
         path.replace(0, slash, "…");
 }
 
-std::optional<rootcause::RootCause> withShortPaths(const rootcause::RootCause* cause)
+std::optional<verdict::RootCause> withShortPaths(const verdict::RootCause* cause)
 {
     if (cause == nullptr)
         return std::nullopt;
-    rootcause::RootCause out = *cause;
+    verdict::RootCause out = *cause;
     for (auto& quoted : out.locations)
         shortenPath(quoted.location.file);
     for (std::size_t i = 0; out.repair && i < out.repair->changedLines.size(); ++i)
@@ -163,7 +163,7 @@ std::string formatIdList(
 }
 
 /// Formats a cause in at most `linesMax` lines. A repair is shown only if it worked.
-std::string formatBriefCause(const rootcause::RootCause& cause, std::size_t linesMax)
+std::string formatBriefCause(const verdict::RootCause& cause, std::size_t linesMax)
 {
     std::string out;
     for (std::size_t paragraphLines = 3; paragraphLines > 0; --paragraphLines) {
@@ -186,8 +186,8 @@ std::string formatBriefCause(const rootcause::RootCause& cause, std::size_t line
     return clipLines(out, linesMax);
 }
 
-/// Formats findings that share a cause in at most 12 lines, plus one that names the exercise.
-std::string formatBriefFindingGroup(const DrillOutput& output, const std::vector<std::size_t>& group)
+/// Formats findings that share a cause in at most 12 lines. Those of the worst cause also name the exercise.
+std::string formatBriefFindingGroup(const DrillOutput& output, const std::vector<std::size_t>& group, bool isWorst)
 {
     constexpr std::size_t linesMax = 12, causeLinesMin = 4;
     const auto& findings = output.result.report.findings;
@@ -200,7 +200,8 @@ std::string formatBriefFindingGroup(const DrillOutput& output, const std::vector
     const std::string tail = formatIdList("  Also:  ", otherIds, " ", 3) + formatRecordingLine(output, group.front());
     const std::size_t causeLines = linesMax - std::min(countReportLines(head + tail), linesMax - causeLinesMin);
     const auto cause = withShortPaths(output.result.causeOf(group.front()));
-    return head + (cause ? formatBriefCause(*cause, causeLines) + formatExerciseLine(cause->keyword) : "") + tail;
+    return head + (cause ? formatBriefCause(*cause, causeLines) : "") +
+        (cause && isWorst ? formatExerciseLine(cause->keyword) : "") + tail;
 }
 
 /// Formats who gets which alerts when nothing fails.
@@ -212,8 +213,8 @@ std::string formatDeliveryTable(const DrillOutput& output)
     std::size_t width = 0;
     for (const auto& row : rows)
         width = std::max(width, std::min(distinctTitleOf(row, all).size(), titleWidthMax));
-    const auto padded = [](std::string text, std::size_t size) {
-        return text.append(std::max(size, text.size() + 2) - text.size(), ' ');
+    const auto padded = [](const std::string& text, std::size_t size) {
+        return padText(text + "  ", static_cast<int>(size));
     };
     std::string out = rows.empty() ? "" : "\nWho gets what when nothing fails:\n";
     for (const auto& row : rows) {
@@ -225,28 +226,6 @@ std::string formatDeliveryTable(const DrillOutput& output)
         out += output.isVerbose ? lines + wrapSanitizedParagraph("      ", joined(row.rules)) : clipLines(lines, 3);
     }
     return rows.size() == all.size() ? out : out + "  and " + std::to_string(all.size() - rows.size()) + " more\n";
-}
-
-/// Formats one line for each overall verdict, with the promises that have it.
-std::string formatPromiseSummary(const DrillReport& report)
-{
-    using enum DrillCell::Verdict;
-    std::vector<std::string> broken, kept, open;
-    for (const auto promise : promises) {
-        const auto count = [&](DrillCell::Verdict verdict) {
-            return std::ranges::count(
-                report.rows, verdict, [&](const DrillRow& row) { return row.cells.at(indexOf(promise)).verdict; });
-        };
-        const std::string name(keywordOf(promise));
-        if (count(Broken) > 0)
-            broken.push_back(name + " (" + std::to_string(count(Broken)) + ")");
-        else if (count(Kept) > 0)
-            kept.push_back(name + " (" + std::to_string(count(Kept)) + ")");
-        else
-            open.push_back(name);
-    }
-    return "Promises, and in how many cases they were:\n" + wrapSanitizedParagraph("  broken:     ", joined(broken)) +
-        wrapSanitizedParagraph("  kept:       ", joined(kept)) + wrapSanitizedParagraph("  not judged: ", joined(open));
 }
 
 std::string formatVerdictCell(const DrillCell& cell)
@@ -314,32 +293,67 @@ std::string formatBulletList(const std::string& title, const std::vector<std::st
     return out;
 }
 
-std::string formatRowsAndScope(const DrillOutput& output)
-{
-    const drill::ClusterVerdict verdict = rootcause::makeVerdict(output.result);
-    if (verdict.rows.empty())
-        return {};
-    const std::string advice =
-        verdict.adviceCount == 0 ? "" : " halab check has more advice (" + std::to_string(verdict.adviceCount) + ").";
-    return "\n" + joined(formatVerdictRows(verdict), "\n") + "\n" + wrapSanitizedParagraph("", verdict.scope + advice);
-}
-
-/// Formats the end of the short report, which counts what --verbose lists.
-std::string formatBriefFooter(const DrillOutput& output)
+std::vector<std::string> listCaveats(const DrillOutput& output)
 {
     const DrillReport& report = output.result.report;
-    std::string out = "\n" + (report.rows.empty() ? "" : formatPromiseSummary(report));
-    std::vector<std::string> acceptedIds;
-    acceptedIds.reserve(output.acceptanceReasons.size());
+    return output.isVerbose ? describeCaveats(report, report.doubts.size()) : describeCaveats(report);
+}
+
+std::string formatRows(const drill::ClusterVerdict& verdict)
+{
+    return verdict.rows.empty() ? "" : "\n" + joined(formatVerdictRows(verdict), "\n") + "\n";
+}
+
+/// Returns a paragraph for each problem, the worst first.
+std::vector<std::string> formatProblems(const DrillOutput& output)
+{
+    const auto& findings = output.result.report.findings;
+    auto groups = groupOpenFindings(output);
+    std::vector<std::string> singleReplicas;
+    std::erase_if(groups, [&](const std::vector<std::size_t>& group) {
+        const auto* cause = output.result.causeOf(group.front());
+        const bool isSingle = !output.isVerbose && cause != nullptr && cause->keyword == lint::singleReplica.id;
+        if (isSingle)
+            appendUnique(singleReplicas, cause->explanation.subjects.front());
+        return isSingle;
+    });
+    std::ranges::stable_sort(groups, {}, [&](const std::vector<std::size_t>& group) {
+        return std::pair(!findings[group.front()].isLossToday(), findings[group.front()].promise);
+    });
+    // Only alerts that are lost today are worse than a single replica.
+    const bool isSingleWorst = !singleReplicas.empty() && (groups.empty() || !findings[groups[0][0]].isLossToday());
+    std::vector<std::string> texts;
+    texts.reserve(groups.size() + 1);
+    for (const auto& group : groups)
+        texts.push_back(output.isVerbose ? formatFindingGroup(output, group)
+                                         : formatBriefFindingGroup(output, group, texts.empty() && !isSingleWorst));
+    if (!singleReplicas.empty())
+        texts.insert(texts.begin() + (isSingleWorst ? 0 : 1),
+            wrapSanitizedParagraph(
+                "", "Single replicas, so that one failure loses alerts: " + joined(singleReplicas) + ".") +
+                (isSingleWorst ? formatExerciseLine(lint::singleReplica.id) : ""));
+    return texts;
+}
+
+std::string formatAcceptedIds(const DrillOutput& output)
+{
+    std::vector<std::string> ids;
+    ids.reserve(output.acceptanceReasons.size());
     for (const auto& [index, reason] : output.acceptanceReasons)
-        acceptedIds.push_back(report.findings[index].id);
-    out += formatIdList("Accepted in " + output.acceptFileName + ": ", acceptedIds, ", ", 2);
-    const auto unavoidable = std::ranges::count_if(report.findings, &DrillFinding::isUnavoidable);
-    return out +
-        wrapSanitizedParagraph("",
-            formatRunCounts(output) + " --verbose lists each failure, what is expected of any pair (" +
-                std::to_string(unavoidable) + "), what was assumed (" + std::to_string(report.assumptions.size()) +
-                ") and what was not tried (" + std::to_string(report.notTested.size()) + ").");
+        ids.push_back(output.result.report.findings[index].id);
+    return ids.empty() ? "" : "\n" + formatIdList("Accepted in " + output.acceptFileName + ": ", ids, ", ", 2);
+}
+
+/// Returns the sentences that follow the verdict: how much was tried, and how much was found.
+std::string formatScopeAndCounts(
+    const DrillOutput& output, const drill::ClusterVerdict& verdict, std::size_t problemCount)
+{
+    std::string out = verdict.rows.empty() ? "" : verdict.scope;
+    if (problemCount > 1)
+        out += " " + std::to_string(problemCount) + " problems are listed above, the worst last.";
+    if (verdict.adviceCount > 0 && !verdict.rows.empty())
+        out += " halab check has more advice (" + std::to_string(verdict.adviceCount) + ").";
+    return trimSpace(out + (output.isVerbose ? "" : " --verbose lists what was assumed and not tried."));
 }
 
 } // namespace
@@ -347,7 +361,7 @@ std::string formatBriefFooter(const DrillOutput& output)
 std::vector<std::vector<std::size_t>> groupOpenFindings(const DrillOutput& output)
 {
     std::vector<std::vector<std::size_t>> out;
-    for (drill::VerdictProblem& problem : rootcause::makeVerdict(output.result).problems)
+    for (drill::VerdictProblem& problem : verdict::makeVerdict(output.result).problems)
         if (problem.tone == drill::VerdictTone::Error)
             out.push_back(std::move(problem.findingIndices));
     return out;
@@ -384,8 +398,7 @@ std::vector<std::pair<std::string, std::vector<std::string>>> collectNoteSection
 std::string formatDrillVerdict(const DrillOutput& output)
 {
     const DrillReport& report = output.result.report;
-    const auto caveats = output.isVerbose ? describeCaveats(report, report.doubts.size()) : describeCaveats(report);
-    return wrapSanitizedParagraph("", report.headline) + joined(caveats, "", [](const std::string& caveat) {
+    return wrapSanitizedParagraph("", report.headline) + joined(listCaveats(output), "", [](const std::string& caveat) {
         return wrapSanitizedParagraph("  - ", caveat);
     }) + wrapSanitizedParagraph("", report.summary);
 }
@@ -400,26 +413,19 @@ std::string formatDrillFooter(const DrillOutput& output)
 
 std::string renderDrillText(const DrillOutput& output)
 {
-    std::string lostToday, failures;
-    std::vector<std::string> singleReplicas;
-    for (const auto& group : groupOpenFindings(output)) {
-        const auto* cause = output.result.causeOf(group.front());
-        if (!output.isVerbose && cause != nullptr && cause->keyword == lint::singleReplica.id)
-            appendUnique(singleReplicas, cause->explanation.subjects.front());
-        else
-            (output.result.report.findings[group.front()].isLossToday() ? lostToday : failures) +=
-                "\n" + (output.isVerbose ? formatFindingGroup(output, group) : formatBriefFindingGroup(output, group));
-    }
-    std::string out =
-        formatDrillVerdict(output) + lostToday + formatRowsAndScope(output) + formatDeliveryTable(output) + failures;
-    if (!singleReplicas.empty())
-        out += "\n" +
-            wrapSanitizedParagraph(
-                "", "Single replicas, so that one failure loses alerts: " + joined(singleReplicas) + ".") +
-            formatExerciseLine(lint::singleReplica.id);
-    return out +
-        (output.isVerbose ? formatVerdictTable(output.result.report) + formatDrillFooter(output)
-                          : formatBriefFooter(output));
+    const DrillReport& report = output.result.report;
+    const drill::ClusterVerdict verdict = verdict::makeVerdict(output.result);
+    const auto problems = formatProblems(output);
+    std::string out = formatDeliveryTable(output) +
+        (output.isVerbose ? formatVerdictTable(report) + formatDrillFooter(output) : formatAcceptedIds(output));
+    for (std::size_t i = problems.size(); i > 1; --i)
+        out += "\n" + problems[i - 1];
+    // The answer comes last, where a small terminal still shows it.
+    out += formatBulletList("Keep in mind", listCaveats(output)) + formatRows(verdict) +
+        (problems.empty() ? "" : "\n" + problems.front()) + "\n" +
+        wrapSanitizedParagraph("", trimSpace(report.headline + " " + report.summary)) +
+        wrapSanitizedParagraph("", formatScopeAndCounts(output, verdict, problems.size()));
+    return out.substr(out.find_first_not_of('\n'));
 }
 
 } // namespace halab::app

@@ -10,7 +10,7 @@
 #include "common/deployment_files.h"
 #include "common/lab_names.h"
 #include "common/next_command.h"
-#include "common/output_file.h"
+#include "common/output/output_file.h"
 #include "common/terminal.h"
 #include "convert/imported_cluster.h"
 #include "convert/lab_folder.h"
@@ -73,7 +73,7 @@ Result<ExportSource> readExportSource(const std::string& name, const DeploymentF
         return ExportSource{.deployment = std::move(*restored)};
     }
     if (!isReadablePath(name))
-        return tl::unexpected(lab.error());
+        return std::unexpected(lab.error());
     const auto input = readDeploymentFiles(disk, {name}, fileOptions);
     HALAB_TRY(input);
     auto selected = convert::selectDeployment(*input);
@@ -88,7 +88,7 @@ Result<ExportSource> readExportSource(const std::string& name, const DeploymentF
 }
 
 /// Returns a callback that shows the progress of the trial in a terminal's status line.
-export_trial::TrialProgress makeTrialStatusLine()
+verdict::TrialProgress makeTrialStatusLine()
 {
     return [lastReported = std::size_t{0}](std::size_t done, std::size_t total) mutable {
         if (std::exchange(lastReported, done) != done && isatty(STDERR_FILENO) == 1)
@@ -168,7 +168,7 @@ int exportLab(const Arguments& arguments)
     if (!exported.newErrors.empty())
         return reportError(fail(ErrorKind::InvalidInput,
             "do not apply these files: they have an error that the input lacks: " + exported.newErrors.front())
-                               .value());
+                               .error());
     return written->hasOpenLosses || source->lacksBrokenFile ? 1 : 0;
 }
 

@@ -1,11 +1,12 @@
 #include "cli/operate/export_request.h"
 
 #include "cli/operate/verdict_output.h"
+#include "common/output/audience.h"
 #include "convert/export_with_diagram.h"
 #include "convert/server_node.h"
 #include "export/documents/summary.h"
 #include "export/plan.h"
-#include "export_trial/export_trial.h"
+#include "verdict/export_trial.h"
 
 #include <algorithm>
 #include <iterator>
@@ -51,19 +52,19 @@ std::vector<std::string> summarizeSavedExport(
     if (!saved.leftovers.empty())
         out.push_back("Other files in this folder, which are not part of this export: " +
             convert::joinAbbreviated({saved.leftovers.begin(), saved.leftovers.end()}));
-    if (const auto verdict = exports::verdictToShow(exported)) {
-        out.push_back(verdict->sentence);
-        for (const drill::VerdictProblem& problem : verdict->problems)
-            out.push_back("  " + describeProblem(problem));
-        for (const std::string& caveat : verdict->caveats)
-            out.push_back("  " + caveat);
-        std::ranges::move(formatVerdictRows(*verdict), std::back_inserter(out));
-        out.push_back(verdict->scope);
-    }
     for (const exports::ExportSummaryLine& line : exports::summarizeExport(exported)) {
         out.push_back(line.text);
         for (const std::string& detail : line.details)
             out.push_back("  " + detail);
+    }
+    if (const auto verdict = exports::verdictToShow(exported)) { // The worst problem and the verdict come last.
+        out.insert(out.end(), verdict->caveats.begin(), verdict->caveats.end());
+        for (std::size_t i = verdict->problems.size(); i > 1; --i)
+            out.push_back(describeProblem(verdict->problems[i - 1]));
+        std::ranges::move(formatVerdictRows(*verdict), std::back_inserter(out));
+        if (!verdict->problems.empty())
+            out.push_back(describeProblem(verdict->problems.front()));
+        out.push_back(verdict->sentence + " " + verdict->scope);
     }
     if (!exported.verdict)
         out.emplace_back("These files were not tried.");
@@ -131,10 +132,11 @@ Result<exports::ExportOptions> ExportRequest::options() const
 }
 
 Result<WrittenExport> ExportRequest::write(const deploy::Deployment& deployment, const exports::ExportTarget& target,
-    const std::string& folder, const export_trial::TrialProgress& progress) const
+    const std::string& folder, const verdict::TrialProgress& progress) const
 {
     auto chosen = options();
     HALAB_TRY(chosen);
+    HALAB_TRY(recoverInterruptedWrite(folder));
     chosen->existingReleases = readExportedReleases(folder);
     auto exported = convert::exportWithDiagram(deployment, target, *chosen);
     HALAB_TRY(exported);
@@ -142,7 +144,9 @@ Result<WrittenExport> ExportRequest::write(const deploy::Deployment& deployment,
     const bool needsReplaceFlag = !m_mayReplace && state == ExportFolderState::HoldsExport;
     // Skip the trial if saving is going to fail.
     if (m_wantsTrial && !needsReplaceFlag && state != ExportFolderState::Occupied)
-        exported = export_trial::runExportTrial(std::move(*exported), progress);
+        exported = verdict::runExportTrial(std::move(*exported), progress);
+    if (state == ExportFolderState::Free && !isReadableByEveryone(deployment))
+        HALAB_TRY(makePrivateFolder(folder));
     auto saved = saveExport(*exported, folder, m_mayReplace);
     if (!saved && needsReplaceFlag)
         saved.error().message += "; add --replace to overwrite it";

@@ -3,8 +3,8 @@
 // The flags and the steps of an export, for `halab export` and for the command `export` of `halab run`.
 
 #include "base/flags.h"
-#include "common/export_folder.h"
-#include "export_trial/export_trial.h"
+#include "common/output/export_folder.h"
+#include "verdict/export_trial.h"
 
 #include <string>
 #include <vector>
@@ -26,7 +26,7 @@ public:
     Result<exports::ExportOptions> options() const;
     /// Exports `deployment`, tries the files, and writes them to `folder`.
     Result<WrittenExport> write(const deploy::Deployment& deployment, const exports::ExportTarget& target,
-        const std::string& folder, const export_trial::TrialProgress& progress = {}) const;
+        const std::string& folder, const verdict::TrialProgress& progress = {}) const;
 
 private:
     exports::ExportOptions m_options;

@@ -5,14 +5,15 @@
 #include "base/flags.h"
 #include "cli/commands.h"
 #include "cli/operate/pair_output.h"
-#include "cli/operate/pair_undo.h"
 #include "common/command_line.h"
 #include "common/deployment_files.h"
-#include "common/file_patch.h"
+#include "common/output/file_patch.h"
+#include "common/output/output_folder.h"
 #include "common/terminal.h"
 #include "deploy/pair_discovery.h"
 #include "deploy/paths.h"
 #include "host/world.h"
+#include "pairing/undo/undo.h"
 
 #include <QFileInfo>
 
@@ -39,7 +40,7 @@ int runPair(const deploy::DeploymentInput& input, const pairing::PairOptions& op
 {
     const OriginalFiles originals{.folder = options.folder, .base = {}, .texts = input.files};
     const auto result = undoes
-        ? planUndoInFolder(input, options)
+        ? pairing::planUndo(input, options)
         : pairing::makePair(input, options, [shown = SIZE_MAX](std::size_t done, std::size_t total) mutable {
               if (std::exchange(shown, done) != done && total > 0 && terminal::errorColumns())
                   terminal::statusOnStderr("Trying failures: " + std::to_string(done) + " of " + std::to_string(total));
@@ -49,15 +50,16 @@ int runPair(const deploy::DeploymentInput& input, const pairing::PairOptions& op
         printPairRefusal(result);
         return 1;
     }
-    const auto patch = makeFilePatch(originals, result.files, result.removedFiles);
-    const auto backup = !patch             ? tl::unexpected(patch.error())
+    const auto patch = makePairPatch(originals, result.files, result);
+    const auto backup = !patch             ? std::unexpected(patch.error())
         : applies && !patch->files.empty() ? patch->apply()
                                            : std::string();
     if (!backup)
         return reportPairError(backup.error().toString(), 1);
-    if (!applies)
-        terminal::fileContent(patch->toUnifiedDiff());
-    printPairOutcome({result, *patch, applies ? std::optional(*backup) : std::nullopt, undoes});
+    const auto privateFile = applies ? std::string() : printPatch(*patch);
+    if (!privateFile)
+        return reportPairError(privateFile.error().toString(), 1);
+    printPairOutcome({result, *patch, applies ? std::optional(*backup) : std::nullopt, undoes, *privateFile});
     return 0;
 }
 
@@ -103,6 +105,11 @@ int pairDeployment(const Arguments& arguments)
         return reportPairError("--undo takes everything back, so it needs no other option than --apply", 2);
     if (undoes) // the record names files that the main file does not
         paths = {options.folder.empty() ? "." : options.folder};
+    const auto isRolledBack = recoverInterruptedWrite(options.folder);
+    if (!isRolledBack)
+        return reportPairError(isRolledBack.error().toString(), 1);
+    if (*isRolledBack)
+        terminal::errorPage("An earlier change of these files was interrupted, and is now taken back.\n");
     const auto input = readDeploymentFiles(makeMachineHost()->host().disk(), paths, fileOptions);
     return input ? runPair(*input, options, applies, undoes) : reportPairError(input.error().toString(), 2);
 }

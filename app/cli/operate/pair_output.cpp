@@ -1,15 +1,17 @@
 #include "cli/operate/pair_output.h"
 
 #include "base/display_escape.h"
+#include "base/edit/line_diff.h"
 #include "base/text.h"
+#include "base/text_wrap.h"
 #include "cli/operate/verdict_output.h"
 #include "common/terminal.h"
-#include "common/text_wrap.h"
 #include "deploy/pair_files.h"
 #include "deploy/paths.h"
 
-#include <algorithm>
-#include <functional>
+#include <QDir>
+#include <QTemporaryFile>
+
 #include <utility>
 
 namespace halab::app {
@@ -17,9 +19,6 @@ namespace halab::app {
 namespace {
 
 using PairLines = std::vector<std::string>;
-
-/// A screen of 24 lines also shows the next prompt.
-constexpr std::size_t pairSummaryLinesMax = 23;
 
 void appendPairLines(PairLines& lines, const PairLines& more) { lines.insert(lines.end(), more.begin(), more.end()); }
 
@@ -51,20 +50,15 @@ PairLines wrapRolloutCommand(const std::string& command)
     return out;
 }
 
-/// A list under a title, of which a full screen shows only the first items.
-struct PairSection {
-    std::string title;
-    std::vector<std::string> items;
-    std::size_t shownCount = items.size();
-
-    PairLines format() const
-    {
-        PairLines out = shownCount == 0 ? PairLines() : PairLines{"", title};
-        for (std::size_t i = 0; i < shownCount; ++i)
-            appendPairLines(out, wrapPairText("- ", items[i]));
-        return out;
-    }
-};
+PairLines formatPairSection(const std::string& title, const std::vector<std::string>& items)
+{
+    PairLines out = items.empty() ? PairLines() : PairLines{title};
+    for (const std::string& item : items)
+        appendPairLines(out, wrapPairText("- ", item));
+    if (!out.empty())
+        out.emplace_back();
+    return out;
+}
 
 PairLines formatFailureTable(const pairing::PairResult& result)
 {
@@ -97,72 +91,78 @@ std::string describeState(const PairOutcome& outcome)
 {
     if (outcome.backup)
         return "Your files are changed. The backup is in " + *outcome.backup + ".";
-    return "Nothing is changed yet. Add --apply, or pipe the patch into " + outcome.patch.formatGitCommand() + ".";
+    const std::string git = outcome.patch.formatGitCommand();
+    if (!outcome.privateFile.empty())
+        return "Nothing is changed yet. The patch holds a secret, so it is in the private file " + outcome.privateFile +
+            ". Add --apply, or give that file to " + git + ".";
+    if (!outcome.patch.describeGitRisk().empty())
+        return "Nothing is changed yet. Add --apply.";
+    return "Nothing is changed yet. Add --apply, or pipe the patch into " + git + ".";
 }
 
 void printPairLines(const PairLines& lines) { terminal::errorVerbatim(joined(lines, "\n") + "\n"); }
 
 } // namespace
 
+Result<std::string> printPatch(const FilePatch& patch)
+{
+    const std::string diff = patch.toUnifiedDiff(), masked = patch.toMaskedDiff();
+    if (masked == diff) {
+        terminal::fileContent(diff);
+        return std::string();
+    }
+    QTemporaryFile file(QDir::tempPath() + QStringLiteral("/halab-XXXXXX.patch"));
+    if (!file.open() || file.write(diff.data(), std::ssize(diff)) != std::ssize(diff) || !file.flush())
+        return fail(ErrorKind::Io,
+            "the patch holds a secret, and cannot be saved in " + QDir::tempPath().toStdString() + ": " +
+                file.errorString().toStdString());
+    file.setAutoRemove(false);
+    std::string path = file.fileName().toStdString();
+    terminal::fileContent("# This copy has no secrets, and is only for review. The patch is in " + path + "\n" +
+        joined(edit::splitKeepingBreaks(masked), "", [](std::string_view line) { return "# " + std::string(line); }));
+    return path;
+}
+
 void printPairOutcome(const PairOutcome& outcome)
 {
     const pairing::PairResult& result = outcome.result;
     const bool hasPatch = !outcome.patch.files.empty();
-    const bool isBrief = hasPatch && !outcome.isUndo && terminal::errorColumns();
     auto warnings = result.warnings;
     if (std::string risk = outcome.backup ? "" : outcome.patch.describeGitRisk(); !risk.empty())
         warnings.insert(warnings.begin(), std::move(risk)); // it is not in the saved steps, so it must be shown
-    std::vector<PairSection> sections{{"Warnings", warnings}, {"Weak spots", pairing::describeWeakSpots(result)},
-        {"Not certain", result.assumptions}, {"Still single", result.stillSingle}, {"Notes", result.notes}};
-    PairLines fileLines = hasPatch ? wrapPairText("  ", outcome.patch.summarize()) : PairLines();
-    const auto formatSummary = [&] {
-        PairLines out = wrapPairText({}, result.headline);
-        appendPairLines(out, fileLines);
-        std::size_t hiddenCount = 0;
-        for (const PairSection& section : sections) {
-            appendPairLines(out, section.format());
-            if (&section == &sections.front() && !outcome.isUndo)
-                appendPairLines(out, formatFailureTable(result));
-            hiddenCount += section.items.size() - section.shownCount;
-        }
-        if (!hasPatch)
-            return out;
+    PairLines lines;
+    std::vector<std::string> counts;
+    // The most important section comes last, where a terminal still shows it.
+    for (const auto& [title, items] : {std::pair("Notes", result.notes), std::pair("Not certain", result.assumptions),
+             std::pair("Still single", result.stillSingle), std::pair("Weak spots", pairing::describeWeakSpots(result)),
+             std::pair("Warnings", warnings)}) {
+        appendPairLines(lines, formatPairSection(title, items));
+        if (!items.empty())
+            counts.insert(counts.begin(), std::string(title) + " (" + std::to_string(items.size()) + ")");
+    }
+    appendPairLines(lines, wrapPairText({}, result.headline));
+    if (hasPatch)
+        appendPairLines(lines, wrapPairText("  ", outcome.patch.summarize()));
+    if (!outcome.isUndo)
+        appendPairLines(lines, formatFailureTable(result));
+    if (hasPatch) {
         const std::string file = deploy::resolvePath(outcome.patch.folder, deploy::pairStepsFileName);
-        std::string next = outcome.isUndo ? "Then:" : "Then follow the steps in " + file + ".";
-        if (sections.front().shownCount < warnings.size())
-            next += " Read its WARNINGS first: this shows only some.";
-        else if (hiddenCount > 0)
-            next +=
-                hiddenCount == 1 ? " It has 1 more note." : " It has " + std::to_string(hiddenCount) + " more notes.";
-        out.emplace_back();
-        appendPairLines(out, wrapPairText({}, describeState(outcome) + " " + next));
-        return out;
-    };
-    if (isBrief && fileLines.size() > 2 && formatSummary().size() > pairSummaryLinesMax)
-        fileLines = {"  It changes or adds " + std::to_string(outcome.patch.files.size()) + " files."};
-    const auto shorten = [&](PairSection& section, const std::function<PairLines()>& format) {
-        while (isBrief && section.shownCount > 0 && format().size() > pairSummaryLinesMax)
-            --section.shownCount;
-    };
-    for (std::size_t i = sections.size() - 1; i > 0; --i)
-        shorten(sections[i], formatSummary);
-    const auto formatTightly = [&] { // The empty lines give way before a warning does.
-        PairLines out = formatSummary();
-        if (isBrief && out.size() > pairSummaryLinesMax)
-            std::erase(out, "");
-        return out;
-    };
-    shorten(sections.front(), formatTightly);
-    PairLines lines = formatTightly();
-    if (!isBrief)
+        lines.emplace_back();
+        if (!counts.empty())
+            appendPairLines(lines, wrapPairText({}, "Read above: " + joined(counts) + "."));
+        appendPairLines(lines,
+            wrapPairText(
+                {}, describeState(outcome) + (outcome.isUndo ? " Then:" : " Then follow the steps in " + file + ".")));
+    }
+    if (!hasPatch || outcome.isUndo || !terminal::errorColumns()) // else the saved steps have them
         appendPairLines(lines, formatRollout(outcome));
     printPairLines(lines);
 }
 
 void printPairRefusal(const pairing::PairResult& result)
 {
-    PairLines lines = wrapPairText({}, "No patch. " + result.problem);
-    appendPairLines(lines, PairSection{"Warnings", result.warnings}.format());
+    PairLines lines = formatPairSection("Warnings", result.warnings);
+    appendPairLines(lines, wrapPairText({}, "No patch. " + result.problem));
     if (!result.manualLines.empty())
         appendPairLines(lines, {"", "By hand"});
     for (const std::string& line : result.manualLines)

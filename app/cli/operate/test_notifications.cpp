@@ -4,7 +4,7 @@
 #include "cli/commands.h"
 #include "common/command_line.h"
 #include "common/next_command.h"
-#include "common/output_file.h"
+#include "common/output/output_file.h"
 #include "common/terminal.h"
 #include "host/world.h"
 #include "routetest/route_tests.h"

@@ -4,7 +4,7 @@
 #include "cli/commands.h"
 #include "common/closest_word.h"
 #include "common/next_command.h"
-#include "common/output_file.h"
+#include "common/output/output_file.h"
 #include "common/terminal.h"
 #include "host/standard_input.h"
 #include "host/world.h"
@@ -111,10 +111,11 @@ int testRules(const Arguments& arguments)
     std::string format = "text";
     flags.choice("format", format, {"text", "junit"}, "Format of the results on standard output.");
     flags.arguments("FILE", positional, "A test file.");
-    flags.offer("FILE", [&positional] {
-        return positional.empty() ? std::vector<Flags::Offer>{{"rules", "unit tests of Prometheus rules"},
-                                        {"notifications", "unit tests of routes and notifications"}}
-                                  : std::vector<Flags::Offer>{};
+    flags.offer("FILE", [&positional]() -> std::vector<Flags::Offer> {
+        if (!positional.empty())
+            return {};
+        return {
+            {"rules", "unit tests of Prometheus rules"}, {"notifications", "unit tests of routes and notifications"}};
     });
     if (const auto status = flags.parse(arguments); !status) // Its errors must match those of promtool.
         return reportUsageError(status.error().message);

@@ -1,6 +1,6 @@
 #include "cli/operate/verdict_output.h"
 
-#include "common/text_wrap.h"
+#include "base/text_wrap.h"
 
 #include <algorithm>
 

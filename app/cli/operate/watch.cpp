@@ -10,6 +10,7 @@
 #include "lab/words/event_text.h"
 #include "observe/watch/watch_loop.h"
 #include "observe/watch/watch_text.h"
+#include "tracking/group_key.h"
 
 #include <QCoreApplication>
 #include <QSocketNotifier>
@@ -158,7 +159,7 @@ private:
                 if (!m_printedExplanations.insert(key).second || story.notifications.empty())
                     continue;
                 terminal::lines("              ",
-                    target.receiver + ", " + lab::formatGroupLabels(target.group) + ": " +
+                    target.receiver + ", " + tracking::formatGroupLabels(target.group) + ": " +
                         explanation.diagnosis.summary);
                 if (!explanation.diagnosis.details.empty())
                     terminal::lines("              ", explanation.diagnosis.details);

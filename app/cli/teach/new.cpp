@@ -4,7 +4,7 @@
 #include "base/shell_quote.h"
 #include "cli/commands.h"
 #include "common/command_line.h"
-#include "common/new_lab.h"
+#include "common/labs/new_lab.h"
 #include "common/terminal.h"
 
 #include <QDir>

@@ -5,16 +5,15 @@
 #include "cli/commands.h"
 #include "cli/teach/lint.h"
 #include "common/command_line.h"
-#include "common/course_pack.h"
 #include "common/data_folder.h"
 #include "common/lab_names.h"
-#include "common/lab_opening.h"
-#include "common/output_folder.h"
+#include "common/labs/course_pack.h"
+#include "common/labs/lab_opening.h"
+#include "common/labs/user_labs.h"
+#include "common/output/output_folder.h"
 #include "common/terminal.h"
-#include "common/user_labs.h"
 #include "host/world.h"
 #include "lab/loading/loader.h"
-#include "redact/redactor.h"
 
 #include <QDir>
 #include <QFileInfo>
@@ -53,7 +52,7 @@ std::string findPackUsageError(const CoursePack& pack, const std::vector<std::st
     return {};
 }
 
-/// Loads a lab for packing. For a user's own lab, prints its lint diagnostics and warns about likely secrets.
+/// Loads a lab for packing. For a user's own lab, prints its lint diagnostics and the places of its secrets.
 Result<CoursePack::Lab> readLabForPack(const Disk& disk, const std::string& name)
 {
     const auto folder = findLab(name);
@@ -67,12 +66,12 @@ Result<CoursePack::Lab> readLabForPack(const Disk& disk, const std::string& name
         return fail(ErrorKind::InvalidInput, name + " is a cluster without steps. Only exercises can be packed");
     const auto bundle = lab::LabBundle::read(disk, *folder);
     HALAB_TRY(bundle);
-    CoursePack::Lab lab{.name = userLabId(path).section(u'.', 1).toStdString(), .bundle = bundle->withoutNotes()};
-    for (const auto& [file, text] : lab.bundle->files())
-        for (const int line : redact::findLinesWithSecrets(file, text))
-            terminal::line(path.toStdString() + "/" + file + ":" + std::to_string(line) +
-                ": warning: this looks like a secret, and everybody who gets the pack can read it [secret]");
-    return lab;
+    std::vector<std::string> removals;
+    const auto published = bundle->forStudents(&removals);
+    HALAB_TRY(published);
+    for (const std::string& removal : removals)
+        terminal::line("Left out a secret of " + name + ": " + removal);
+    return CoursePack::Lab{.name = userLabId(path).section(u'.', 1).toStdString(), .bundle = *published};
 }
 
 /// Returns true if `output` looks like a result of `halab pack`: it contains the pack's file list. In a zip, that list
@@ -125,10 +124,11 @@ Status writePack(const std::string& output, CoursePack pack, const std::vector<s
 {
     if (pageFolder.empty())
         return fail(ErrorKind::NotFound,
-            "this installation has no web app. Unpack halab-VERSION-web.tar.gz of this release, or run web/build.sh "
+            "this installation has no web app. Unpack halab-VERSION-web.zip of this release, or run web/build.sh "
             "in the source of HA Lab. Then name its folder with --folder");
     const auto machine = makeMachineHost();
     auto& disk = machine->host().disk();
+    HALAB_TRY(recoverInterruptedWrite(output));
     HALAB_TRY(checkPackOutput(disk, output, pack.isScorm, mayReplace));
     for (const auto& name : names) {
         auto lab = readLabForPack(disk, name);

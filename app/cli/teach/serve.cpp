@@ -58,7 +58,7 @@ Result<std::string> resolvePageFolder(const std::string& folderFlag)
     auto folder = unpackWebArchive(folderFlag);
     HALAB_TRY(folder);
     if (const auto checked = validateWebBuild(*folder); !checked && checked.error().kind != ErrorKind::Unsupported)
-        return tl::unexpected(checked.error());
+        return std::unexpected(checked.error());
     return folder;
 }
 
@@ -86,7 +86,7 @@ int servePage(const Arguments& arguments)
     std::string folderFlag;
     Flags flags("halab serve", serveDescription);
     flags.string("folder", folderFlag,
-        "Folder with the web app, or a release's halab-VERSION-web.tar.gz. Default: the one that came with HA Lab, or "
+        "Folder with the web app, or a release's halab-VERSION-web.zip. Default: the one that came with HA Lab, or "
         "the one chosen for a class.");
     flags.arguments("ADDRESS", addresses, "Where to listen. Default: 127.0.0.1:7411.");
     if (const auto parsed = parseCommandLine(flags, arguments); !parsed)

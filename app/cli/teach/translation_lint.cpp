@@ -21,8 +21,8 @@ TranslationSource loadTranslationSource(const Disk& disk, const std::string& nam
         return {.file = name + "/lab.yaml", .texts = lab::collectTranslatableTexts(disk, name)};
     const auto plan = lab::loadCoursePlan(disk, labsFolder());
     return {.file = labsFolder() + "/course.yaml",
-        .texts =
-            plan ? Result<lab::TranslatableTexts>(lab::collectTranslatableTexts(*plan)) : tl::unexpected(plan.error())};
+        .texts = plan ? Result<lab::TranslatableTexts>(lab::collectTranslatableTexts(*plan))
+                      : std::unexpected(plan.error())};
 }
 
 /// Extracts the language code from a file name of the form "<stem>.<language>.yaml". For example, "lab.de.yaml" gives

@@ -5,6 +5,8 @@
 #include "host/reason_texts.h"
 #include "host/vocabulary.h"
 #include "lab/words/event_text.h"
+#include "tracking/event_fields.h"
+#include "tracking/group_key.h"
 
 #include <QCoreApplication>
 #include <QDateTime>
@@ -19,9 +21,9 @@ namespace halab::app {
 
 namespace {
 
-using explain::GroupDeliveryState;
-using explain::IntegrationDelivery;
-using explain::MemberDeliveryState;
+using tracking::GroupDeliveryState;
+using tracking::IntegrationDelivery;
+using tracking::MemberDeliveryState;
 using StageMark = CardRow::Mark;
 
 /// Maximum number of delivery attempts listed for a flush. Only the latest are shown, because a flush may retry for an
@@ -48,12 +50,12 @@ struct FlushContext {
     QString formatTime(const Event& event) const { return labTime(event.at, start); }
 };
 
-QString eventField(const Event& event, const char* key) { return QString::fromStdString(event.fieldText(key)); }
+QString eventField(const Event& event, const auto& part) { return QString::fromStdString(part.text(event)); }
 QString shortReasonText(const std::string& reason) { return QString::fromStdString(reasonLabel(reason)); }
 
 QString formatGroupAndReceiver(const std::string& group, const std::string& receiver)
 {
-    return QString::fromStdString(lab::formatGroupLabels(group) + " → " + receiver);
+    return QString::fromStdString(tracking::formatGroupLabels(group) + " → " + receiver);
 }
 
 bool isMuteReason(const std::string& reasonCode)
@@ -74,17 +76,17 @@ QString decisionSentence(const Event& decision)
 /// Returns one row for each silence, inhibiting alert or time interval that muted the group.
 QList<CardRow> mutedRows(const Event& decision, const QString& at)
 {
-    const char* key = decision.reason == reason::inhibited ? "inhibitors"
-        : decision.reason == reason::silenced              ? "silences"
-                                                           : "interval";
+    const auto& mutedBy = decision.reason == reason::inhibited ? field::inhibitors
+        : decision.reason == reason::silenced                  ? field::silences
+                                                               : field::interval;
     const bool isSilence = decision.reason == reason::silenced;
     QList<CardRow> rows;
-    for (const auto& name : eventField(decision, key).split(isSilence ? u',' : u'\n', Qt::SkipEmptyParts))
+    for (const auto& name : eventField(decision, mutedBy).split(isSilence ? u',' : u'\n', Qt::SkipEmptyParts))
         rows << CardRow{StageMark::Stop,
             GroupText::tr("%1: %2").arg(shortReasonText(decision.reason), isSilence ? shortId(name) : name), at};
     if (rows.isEmpty())
         rows << CardRow{StageMark::Stop, shortReasonText(decision.reason), at};
-    const auto until = QDateTime::fromString(eventField(decision, "until"), Qt::ISODateWithMs);
+    const auto until = QDateTime::fromString(eventField(decision, field::until), Qt::ISODateWithMs);
     if (until.isValid())
         rows << CardRow{StageMark::Todo,
             (decision.reason == reason::timeMuted ? GroupText::tr("Muted until %1")
@@ -110,7 +112,7 @@ QList<CardRow> attemptRows(const FlushContext& context)
                 context.formatTime(attempt.begin)};
         else if (attempt.isFailed())
             rows << CardRow{StageMark::Stop,
-                GroupText::tr("Attempt %1 failed: %2").arg(number).arg(eventField(*attempt.outcome, "error")),
+                GroupText::tr("Attempt %1 failed: %2").arg(number).arg(eventField(*attempt.outcome, field::error)),
                 context.formatTime(*attempt.outcome)};
         else if (number > 1)
             rows << CardRow{StageMark::Done, GroupText::tr("Attempt %1 was accepted").arg(number),
@@ -134,9 +136,9 @@ CardRow peerWaitRow(const FlushContext& context)
     const auto& wait = context.delivery->wait;
     if (!wait)
         return {StageMark::Done, GroupText::tr("Does not wait for its peers"), {}};
-    const double duration = wait->fieldNumber("wait"), remaining = duration - seconds(context.now - wait->at);
+    const double duration = seconds(field::wait(*wait)), remaining = duration - seconds(context.now - wait->at);
     const bool isRunning = !context.decision() && context.delivery->attempts.empty() && remaining > 0;
-    return waitRow(GroupText::tr("Position %1: waits %2").arg(eventField(*wait, "position"), spanText(duration)),
+    return waitRow(GroupText::tr("Position %1: waits %2").arg(eventField(*wait, field::position), spanText(duration)),
         duration, remaining, isRunning);
 }
 
@@ -147,14 +149,13 @@ QString predictWaitOutcome(const FlushContext& context)
     if (!context.delivery || !context.delivery->wait || context.decision())
         return {};
     const auto& wait = *context.delivery->wait;
-    const auto end =
-        labTime(wait.at + std::chrono::milliseconds(std::int64_t(wait.fieldNumber("wait") * 1000)), context.start);
+    const auto end = labTime(wait.at + field::wait(wait), context.start);
     if (!context.delivery->attempts.empty())
         return {};
     if (const auto* entry = context.member.peerEntry(context.group))
         return GroupText::tr("The log entry of %2 arrived at %3. At %1, this Alertmanager sends only if its alerts "
                              "differ or a reminder is due.")
-            .arg(end, eventField(*entry, "from"), context.formatTime(*entry));
+            .arg(end, eventField(*entry, field::from), context.formatTime(*entry));
     return GroupText::tr(
         "At %1 it checks its notification log. It sends if no peer has logged this notification by then.")
         .arg(end);
@@ -168,16 +169,15 @@ QList<CardRow> outcomeRows(const FlushContext& context)
         const auto reasonText = shortReasonText(decision->reason), at = context.formatTime(*decision);
         const bool isNothingDue = decision->reason == reason::deduplicated ||
             decision->reason == reason::alreadyNotified || decision->reason == reason::nothingToSend;
-        return {decision->fieldText("outcome") == "sent"
-                ? CardRow{StageMark::Done, GroupText::tr("Sent: %1").arg(reasonText), at}
-                : CardRow{isNothingDue ? StageMark::Done : StageMark::Stop, reasonText, at}};
+        return {field::wasSent(*decision) ? CardRow{StageMark::Done, GroupText::tr("Sent: %1").arg(reasonText), at}
+                                          : CardRow{isNothingDue ? StageMark::Done : StageMark::Stop, reasonText, at}};
     }
     if (context.delivery && !context.delivery->attempts.empty())
         return {};
     const auto* entry = context.member.peerEntry(context.group);
     return {{StageMark::Todo,
                 entry ? GroupText::tr("Next: check the log entry of %1, which arrived at %2")
-                            .arg(eventField(*entry, "from"), context.formatTime(*entry))
+                            .arg(eventField(*entry, field::from), context.formatTime(*entry))
                       : GroupText::tr("Next: check the notification log"),
                 {}},
         {StageMark::Todo, GroupText::tr("Send"), {}}};
@@ -192,10 +192,11 @@ QList<CardRow> pipelineRows(const FlushContext& context)
         rows << CardRow{mark, text, at};
     };
     if (group.triggeringAlert)
-        add(StageMark::Done, GroupText::tr("Alert received from %1").arg(eventField(*group.triggeringAlert, "from")),
+        add(StageMark::Done,
+            GroupText::tr("Alert received from %1").arg(eventField(*group.triggeringAlert, field::from)),
             context.formatTime(*group.triggeringAlert));
     if (!group.flush) {
-        const double duration = group.created ? group.created->fieldNumber("group_wait") : 0;
+        const double duration = group.created ? seconds(field::groupWait(*group.created)) : 0;
         const double remaining = group.created ? duration - seconds(context.now - group.created->at) : 0;
         const auto text = GroupText::tr("Grouped, waits %1 for more alerts").arg(spanText(duration));
         return rows << waitRow(text, duration, remaining, true);
@@ -239,7 +240,7 @@ Card buildFlushCard(const FlushContext& context, const std::string& integration)
     if (group.deliveries.size() > 1)
         card.title += QStringLiteral(", ") + QString::fromStdString(integration);
     if (decision) {
-        const auto outcome = decision->fieldText("outcome");
+        const auto outcome = field::outcome(*decision);
         card.chip = QString::fromStdString(lab::formatOutcomeBrief(outcome));
         card.chipKind = outcome == "sent" ? QStringLiteral("notification")
             : outcome == "failed"         ? QStringLiteral("alert")
@@ -257,13 +258,11 @@ Card buildFlushCard(const FlushContext& context, const std::string& integration)
 }
 
 /// Returns true if the group's current flush has the same alerts as the one before it.
-bool repeatsPreviousFlush(const explain::GroupDeliveryState& group)
+bool repeatsPreviousFlush(const tracking::GroupDeliveryState& group)
 {
-    const auto isUnchanged = [&](const char* field) {
-        return group.flush->fieldText(field) == group.previous->flush->fieldText(field);
-    };
-    return group.flush && group.previous && group.previous->flush && isUnchanged("fingerprints") &&
-        isUnchanged("firing");
+    return group.flush && group.previous && group.previous->flush &&
+        field::fingerprints.isEqualIn(*group.flush, *group.previous->flush) &&
+        field::firing.isEqualIn(*group.flush, *group.previous->flush);
 }
 
 /// Returns the inspector cards of one alert group: one card per integration, for the current flush. Until Alertmanager
@@ -302,24 +301,24 @@ QList<Card> buildCardsForGroup(const FlushContext& context)
 } // namespace
 
 QList<Card> groupCards(
-    const explain::DeliveryTracker& deliveries, const QString& node, Time now, Time start, bool isDown)
+    const tracking::DeliveryTracker& deliveries, const QString& node, Time now, Time start, bool isDown)
 {
     const auto* member = deliveries.member(node.toStdString());
     if (!member)
         return {};
-    std::vector<const explain::GroupDeliveryState*> groups;
+    std::vector<const tracking::GroupDeliveryState*> groups;
     groups.reserve(member->groups.size());
     for (const auto& [key, group] : member->groups)
         groups.push_back(&group);
     std::ranges::stable_sort(groups, std::ranges::greater{},
-        [](const explain::GroupDeliveryState* group) { return group->created ? group->created->id : 0; });
+        [](const tracking::GroupDeliveryState* group) { return group->created ? group->created->id : 0; });
     QList<Card> cards;
     for (const auto* group : groups)
         cards << buildCardsForGroup({*member, *group, nullptr, now, start, isDown});
     return cards;
 }
 
-QList<Card> logCards(const explain::DeliveryTracker& deliveries, const QString& node, Time start)
+QList<Card> logCards(const tracking::DeliveryTracker& deliveries, const QString& node, Time start)
 {
     QList<Card> cards;
     const auto* member = deliveries.member(node.toStdString());
@@ -330,14 +329,15 @@ QList<Card> logCards(const explain::DeliveryTracker& deliveries, const QString& 
         const auto at = labTime(event.at, start);
         Card card;
         card.key = QString::fromStdString(key);
-        card.title = formatGroupAndReceiver(event.fieldText("group"), event.fieldText("receiver"));
+        card.title = formatGroupAndReceiver(field::group(event), field::receiver(event));
         card.titleIsCode = true;
-        card.subtitle = isOwn ? GroupText::tr("logged here at %1, after sending").arg(at)
-                              : GroupText::tr("received by gossip from %1 at %2").arg(eventField(event, "from"), at);
+        card.subtitle = isOwn
+            ? GroupText::tr("logged here at %1, after sending").arg(at)
+            : GroupText::tr("received by gossip from %1 at %2").arg(eventField(event, field::from), at);
         card.chip = isOwn ? GroupText::tr("own") : GroupText::tr("gossip");
         card.chipKind = isOwn ? QStringLiteral("notification") : QStringLiteral("gossip");
-        card.rows << CardRow{StageMark::None, GroupText::tr("firing alerts"), eventField(event, "firing")}
-                  << CardRow{StageMark::None, GroupText::tr("resolved alerts"), eventField(event, "resolved")};
+        card.rows << CardRow{StageMark::None, GroupText::tr("firing alerts"), eventField(event, field::firing)}
+                  << CardRow{StageMark::None, GroupText::tr("resolved alerts"), eventField(event, field::resolved)};
         cards << card;
     }
     return cards;

@@ -2,6 +2,8 @@
 
 #include "lab/words/event_text.h"
 #include "common/lab_time.h"
+#include "tracking/event_fields.h"
+#include "tracking/group_key.h"
 
 #include <QCoreApplication>
 #include <QJsonDocument>
@@ -16,7 +18,7 @@ struct SentText {
     Q_DECLARE_TR_FUNCTIONS(SentCards)
 };
 
-QString sentField(const Event& event, const char* key) { return QString::fromStdString(event.fieldText(key)); }
+QString sentField(const Event& event, const auto& part) { return QString::fromStdString(part.text(event)); }
 
 } // namespace
 
@@ -61,7 +63,7 @@ QString indentJson(const QString& text)
     return out;
 }
 
-QList<Card> sentCards(const explain::DeliveryTracker& told, const QString& node, Time start)
+QList<Card> sentCards(const tracking::DeliveryTracker& told, const QString& node, Time start)
 {
     QList<Card> cards;
     const auto* member = told.member(node.toStdString());
@@ -71,12 +73,12 @@ QList<Card> sentCards(const explain::DeliveryTracker& told, const QString& node,
     for (auto one = member->requests.rbegin(); one != member->requests.rend(); ++one) {
         const auto& attempt = **one;
         const auto& request = *attempt.request;
-        const auto group = request.fieldText("group");
+        const auto group = field::group(request);
         Card card;
         card.key = QStringLiteral("sent-%1").arg(request.id);
-        card.title = sentField(request, "receiver") + QStringLiteral(", ") + sentField(request, "integration");
+        card.title = sentField(request, field::receiver) + QStringLiteral(", ") + sentField(request, field::integration);
         card.subtitle = SentText::tr("group %1, at %2")
-                            .arg(QString::fromStdString(lab::formatGroupLabels(group)), labTime(request.at, start));
+                            .arg(QString::fromStdString(tracking::formatGroupLabels(group)), labTime(request.at, start));
         if (attempt.number() > 1)
             card.subtitle += SentText::tr(", attempt %1").arg(attempt.number());
         const bool isFailed = attempt.isFailed();
@@ -86,15 +88,15 @@ QList<Card> sentCards(const explain::DeliveryTracker& told, const QString& node,
         card.chipKind = !attempt.outcome ? QStringLiteral("pending")
             : isFailed                  ? QStringLiteral("alert")
                                         : QStringLiteral("notification");
-        if (const auto url = sentField(request, "url"); !url.isEmpty())
-            card.rows << CardRow{CardRow::Mark::None, sentField(request, "method") + u' ' + url, {}};
-        if (const auto type = sentField(request, "content_type"); !type.isEmpty())
+        if (const auto url = sentField(request, field::url); !url.isEmpty())
+            card.rows << CardRow{CardRow::Mark::None, sentField(request, field::method) + u' ' + url, {}};
+        if (const auto type = sentField(request, field::contentType); !type.isEmpty())
             card.rows << CardRow{
-                CardRow::Mark::None, type, SentText::tr("%1 bytes").arg(qint64(request.fieldNumber("bytes")))};
+                CardRow::Mark::None, type, SentText::tr("%1 bytes").arg(qint64(field::bytes(request)))};
         if (isFailed)
-            card.note = sentField(*attempt.outcome, "error");
+            card.note = sentField(*attempt.outcome, field::error);
         auto& younger = bodies[group + "\n" + card.title.toStdString()];
-        const auto body = request.fieldText("body");
+        const auto body = field::body(request);
         if (!body.empty() && body == younger) {
             card.rows << CardRow{CardRow::Mark::None, SentText::tr("same content as the next attempt"), {}};
             cards << card;

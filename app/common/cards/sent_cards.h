@@ -2,15 +2,15 @@
 
 // The notifications that an Alertmanager sent, as they went out.
 
-#include "explain/delivery_tracker.h"
 #include "common/cards/card.h"
+#include "tracking/delivery_tracker.h"
 
 #include <QString>
 
 namespace halab::app {
 
 /// A card a request, the youngest first.
-QList<Card> sentCards(const explain::DeliveryTracker& told, const QString& node, Time start);
+QList<Card> sentCards(const tracking::DeliveryTracker& told, const QString& node, Time start);
 
 /// JSON on lines of its own, indented, its keys in the order in which they came; anything else as it is.
 QString indentJson(const QString& text);

@@ -42,7 +42,7 @@ public:
     const StateHistory& history() const { return m_history; }
 
 private:
-    void onRunFailed(const Error& error) override { m_openStatus = tl::unexpected(error); }
+    void onRunFailed(const Error& error) override { m_openStatus = std::unexpected(error); }
     void deliverScenes();
     void fetchChart(PlayedScene& played) const;
     std::string describeFailure(const lab::GuideView& guide) const;

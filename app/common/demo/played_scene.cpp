@@ -1,5 +1,7 @@
 #include "common/demo/played_scene.h"
 
+#include "tracking/alert_title.h"
+
 #include <algorithm>
 #include <memory>
 
@@ -24,7 +26,7 @@ std::vector<CardToken> selectSceneTokens(const std::vector<CardToken>& tokens, c
     for (const auto& alert : alerts) {
         for (const auto& token : tokens) {
             const auto title = token.title.toStdString(), name = title.substr(0, title.find(' '));
-            const bool matches = title.find(alert) != std::string::npos || title == alertTitle(name, alert);
+            const bool matches = title.find(alert) != std::string::npos || title == tracking::alertTitle(name, alert);
             if (matches && std::ranges::count(out, token) == 0)
                 out.push_back(token);
         }

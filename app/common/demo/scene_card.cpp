@@ -64,7 +64,7 @@ SceneCard::Label notificationLabel(const PhoneNotification& notification, const 
     const char* color = kind == Resolved || kind == Heartbeat ? "ok"
         : kind == Firing || kind == Failed                    ? "alert"
                                                               : "pending";
-    auto text = sanitizeLine(explain::notificationKindText(kind));
+    auto text = sanitizeLine(tracking::notificationKindText(kind));
     const auto other = std::ranges::find_if(
         phone.recentNotifications, [&](const PhoneNotification& entry) { return entry.title != notification.title; });
     if (detail != AlertDetail::Name && other != phone.recentNotifications.end())

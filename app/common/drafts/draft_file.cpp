@@ -1,17 +1,21 @@
-#include "gui/shell/clusters/draft_file.h"
+#include "common/drafts/draft_file.h"
 
-#include "gui/kit/widgets/user_file.h"
+#include "base/i18n.h"
 #include "host/world.h"
 
 #include <QDir>
+#include <QFile>
+#include <QFileInfo>
 #include <QStandardPaths>
 #include <QUuid>
+
+#include <utility>
 
 namespace halab::app {
 
 namespace {
 
-constexpr QLatin1String draftVersionField{"halab_draft"}, draftClusterField{"cluster"};
+constexpr QLatin1String draftVersionField{"halab_draft"};
 constexpr int draftFormatVersion = 1;
 
 QString draftsFolder()
@@ -19,39 +23,63 @@ QString draftsFolder()
     return QStandardPaths::writableLocation(QStandardPaths::GenericDataLocation) + QStringLiteral("/halab/drafts/");
 }
 
+QString draftSuffix(DraftFile::Kind kind)
+{
+    return kind == DraftFile::Kind::Cluster ? QStringLiteral(".draft") : QStringLiteral(".class-draft");
+}
+
+QString draftRecordField(DraftFile::Kind kind)
+{
+    return kind == DraftFile::Kind::Cluster ? QStringLiteral("cluster") : QStringLiteral("class");
+}
+
 } // namespace
 
-DraftFile::DraftFile()
-    : DraftFile(draftsFolder() + QUuid::createUuid().toString(QUuid::Id128) + QStringLiteral(".draft"))
+DraftFile::DraftFile(Kind kind, const QString& path)
+    : m_kind(kind)
+    , m_path(path.isEmpty() ? draftsFolder() + QUuid::createUuid().toString(QUuid::Id128) + draftSuffix(kind) : path)
+    , m_lock(m_path + QStringLiteral(".lock"))
 {
-}
-
-DraftFile::DraftFile(const QString& path)
-    : m_path(path)
-    , m_lock(path + QStringLiteral(".lock"))
-{
-    QDir().mkpath(draftsFolder());
     m_lock.setStaleLockTime(0); // the lock lasts as long as the process, without a timeout
-    m_lock.tryLock(0);
 }
 
-std::vector<std::unique_ptr<DraftFile>> DraftFile::takeAbandoned()
+std::vector<std::unique_ptr<DraftFile>> DraftFile::findAbandoned(Kind kind)
 {
-    constexpr qsizetype draftsMax = 20; // older ones are offered once these are gone
-    constexpr std::uint64_t draftBytesMax = 64ULL << 20U;
     std::vector<std::unique_ptr<DraftFile>> out;
-    const auto names = QDir(draftsFolder()).entryList({QStringLiteral("*.draft")}, QDir::Files, QDir::Time);
-    for (const auto& name : names.mid(0, draftsMax)) {
-        auto draft = std::make_unique<DraftFile>(draftsFolder() + name);
-        if (!draft->m_lock.isLocked())
+    for (const auto& name : QDir(draftsFolder()).entryList({u'*' + draftSuffix(kind)}, QDir::Files, QDir::Time)) {
+        auto draft = std::make_unique<DraftFile>(kind, draftsFolder() + name);
+        if (!draft->lock())
             continue;
-        const auto bytes = readUserBytes(draft->m_path, draftBytesMax).value_or("");
-        const auto content = QCborValue::fromCbor(QByteArray::fromStdString(bytes)).toMap();
-        draft->m_record = content.value(draftClusterField).toMap();
-        if (content.value(draftVersionField).toInteger() == draftFormatVersion)
+        draft->m_lock.unlock();
+        draft->m_record = draft->read();
+        if (!draft->m_record.isEmpty())
             out.push_back(std::move(draft));
     }
     return out;
+}
+
+Status DraftFile::claim()
+{
+    if (lock() && read() == m_record)
+        return {};
+    m_lock.unlock();
+    return fail(ErrorKind::Unsupported, I18n::tr("Another window or terminal has taken over this draft."));
+}
+
+bool DraftFile::lock()
+{
+    if (m_lock.isLocked())
+        return true;
+    QDir().mkpath(draftsFolder());
+    return m_lock.tryLock(0) || m_lock.error() != QLockFile::LockFailedError;
+}
+
+QCborMap DraftFile::read() const
+{
+    const auto bytes = makeMachineHost()->host().disk().read(m_path.toStdString()).value_or("");
+    const auto content = QCborValue::fromCbor(QByteArray::fromStdString(bytes)).toMap();
+    const bool isKnown = content.value(draftVersionField).toInteger() == draftFormatVersion;
+    return isKnown ? content.value(draftRecordField(m_kind)).toMap() : QCborMap();
 }
 
 QDateTime DraftFile::writtenAt() const { return QFileInfo(m_path).lastModified(); }
@@ -60,7 +88,8 @@ Status DraftFile::write(const QCborMap& record)
 {
     if (record == m_record)
         return {};
-    const QCborMap content{{draftVersionField, draftFormatVersion}, {draftClusterField, record}};
+    lock();
+    const QCborMap content{{draftVersionField, draftFormatVersion}, {draftRecordField(m_kind), record}};
     const auto bytes = content.toCborValue().toCbor().toStdString();
     // Not synced, because the window would wait for the disk while the user types.
     HALAB_TRY(

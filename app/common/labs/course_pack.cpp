@@ -1,4 +1,4 @@
-#include "common/course_pack.h"
+#include "common/labs/course_pack.h"
 
 #include "base/base64.h"
 #include "base/hash.h"

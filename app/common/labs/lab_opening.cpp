@@ -1,10 +1,10 @@
-#include "common/lab_opening.h"
+#include "common/labs/lab_opening.h"
 
 #include "base/display_escape.h"
 #include "common/data_folder.h"
+#include "common/labs/user_labs.h"
 #include "common/open_cluster.h"
 #include "common/terminal.h"
-#include "common/user_labs.h"
 #include "host/world.h"
 #include "lab/loading/lab_footprint.h"
 #include "lab/loading/loader.h"

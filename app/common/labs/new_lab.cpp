@@ -1,9 +1,10 @@
-#include "common/new_lab.h"
+#include "common/labs/new_lab.h"
 
 #include "base/text.h"
 #include "cluster/design/lab_text.h"
 #include "common/data_folder.h"
-#include "common/user_labs.h"
+#include "common/labs/user_labs.h"
+#include "common/output/output_folder.h"
 #include "host/world.h"
 #include "lab/loading/lab_bundle.h"
 
@@ -178,6 +179,7 @@ Status writeNewLab(const std::string& folder)
 {
     if (const QFileInfo existing(QString::fromStdString(folder)); existing.exists() && !existing.isDir())
         return fail(ErrorKind::InvalidInput, folder + " is a file, not a folder");
+    HALAB_TRY(recoverInterruptedWrite(folder));
     const auto id = lab::labIdFromTitle(std::string(fileNameOf(folder)));
     auto title = QString::fromStdString(id).replace(u'-', u' ');
     title.front() = title.front().toUpper();

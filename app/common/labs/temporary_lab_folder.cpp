@@ -1,4 +1,4 @@
-#include "gui/shell/opening/temporary_lab_folder.h"
+#include "common/labs/temporary_lab_folder.h"
 
 #include <QDir>
 #include <QFileInfo>
@@ -38,7 +38,7 @@ void TemporaryLabFolder::removeLeftovers()
     for (const auto& folder : folders) {
         const auto path = folder.absoluteFilePath();
         if (!QFileInfo::exists(lockFilePath(path)))
-            continue; // belongs to an older release, which may still be running
+            continue; // not ours, or its owner has not locked it yet
         QLockFile lock(lockFilePath(path));
         lock.setStaleLockTime(0);
         if (!lock.tryLock(0))

@@ -1,4 +1,4 @@
-#include "common/user_labs.h"
+#include "common/labs/user_labs.h"
 
 #include "base/hash.h"
 #include "cluster/design/lab_text.h"

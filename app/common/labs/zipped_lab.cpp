@@ -1,4 +1,4 @@
-#include "common/zipped_lab.h"
+#include "common/labs/zipped_lab.h"
 
 #include "base/hash.h"
 #include "base/i18n.h"
@@ -11,6 +11,7 @@
 #include <QRegularExpression>
 #include <QStandardPaths>
 
+#include <algorithm>
 #include <vector>
 
 namespace halab::app {
@@ -89,11 +90,9 @@ Result<std::string> unpackLab(const std::string& zip)
         (!unzipped->rootFolder.empty() ? unzipped->rootFolder
                 : !name.empty()        ? name
                                        : "lab");
-    FileChanges changes;
-    for (const auto& [path, content] : unzipped->files)
-        if (const auto existing = disk.read(folder + '/' + path); !existing || *existing != content)
-            changes.files[folder + '/' + path] = {content};
-    HALAB_TRY(disk.apply(changes));
+    if (!std::ranges::all_of(
+            unzipped->files, [&](const auto& file) { return disk.read(folder + '/' + file.first) == file.second; }))
+        HALAB_TRY(disk.apply(FileChanges::inFolder(folder, unzipped->files)));
     return folder + *labPath;
 }
 

@@ -2,6 +2,7 @@
 
 #include "exercise/vocabulary.h"
 #include "host/vocabulary.h"
+#include "tracking/event_fields.h"
 
 #include <QStringList>
 
@@ -18,7 +19,7 @@ std::optional<ActionHistory::Kind> ActionHistory::classify(const Event& event) c
     if (event.kind == kind::nodeWiped && !event.field("no_volume"))
         return Kind::Wiped;
     if (event.kind == kind::configReloaded && !m_starting.contains(event.node))
-        return event.fieldText("error").empty() ? Kind::Reloaded : Kind::ReloadFailed;
+        return field::error(event).empty() ? Kind::Reloaded : Kind::ReloadFailed;
     if (event.kind == kind::podEvicted)
         return Kind::Evicted;
     return std::nullopt;

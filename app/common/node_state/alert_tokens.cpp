@@ -2,6 +2,7 @@
 
 #include "common/lab_time.h"
 #include "common/plain_text.h"
+#include "tracking/alert_title.h"
 
 #include <QCoreApplication>
 
@@ -196,7 +197,8 @@ std::map<std::string, std::vector<CardToken>> makeAlertTokens(
         for (const auto& alert : alerts) {
             if (alert.isResolved && alert.since <= stepStart && !contradictsPeer(alert))
                 continue;
-            shown[node].push_back({alertTitle(alert.labels.get("alertname"), alert.labels.get("instance")), &alert});
+            shown[node].push_back(
+                {tracking::alertTitle(alert.labels.get("alertname"), alert.labels.get("instance")), &alert});
             auto& onset = onsets.try_emplace({shown[node].back().title, alert.isResolved}, alert.since).first->second;
             onset = std::min(onset, alert.since);
         }

@@ -3,6 +3,7 @@
 #include "common/node_state/state_texts.h"
 #include "common/plain_text.h"
 #include "host/vocabulary.h"
+#include "tracking/event_fields.h"
 
 #include <algorithm>
 
@@ -19,16 +20,16 @@ void RemoteWriteHistory::add(const Event& event)
     }
     if (event.kind == kind::remoteWriteReceived || event.kind == kind::remoteWriteSkipped ||
         event.kind == kind::remoteWriteRefused)
-        append(event.fieldText("from"), event, event.node);
+        append(field::from(event), event, event.node);
     else if (event.kind == kind::remoteWriteFailed || event.kind == kind::nodeStarted)
-        append(event.node, event, event.fieldText("to"));
+        append(event.node, event, field::to(event));
     else if (event.kind == kind::replicaElected)
         addElection(event);
 }
 
 void RemoteWriteHistory::addElection(const Event& event)
 {
-    const auto elected = event.fieldText("from");
+    const auto elected = field::from(event);
     if (const auto& changes = m_changes[event.node]; !changes.empty() && changes.back().peer != elected) {
         // A replica that cannot reach the store gets no answer that would end its "accepts its samples".
         auto& former = m_changes[changes.back().peer];
@@ -43,7 +44,7 @@ void RemoteWriteHistory::append(const std::string& node, const Event& event, con
     constexpr std::size_t changesMax = 1000;
     auto& changes = m_changes[node];
     if (changes.empty() || changes.back().kind != event.kind || changes.back().peer != peer)
-        changes.push_back({.at = event.at, .kind = event.kind, .peer = peer, .error = event.fieldText("error")});
+        changes.push_back({.at = event.at, .kind = event.kind, .peer = peer, .error = field::error(event)});
     if (changes.size() > changesMax)
         changes.pop_front();
 }

@@ -1,7 +1,7 @@
 #include "common/node_state/scrape_history.h"
 
-#include "common/node_state/event_fields.h"
 #include "host/vocabulary.h"
+#include "tracking/event_fields.h"
 
 #include <algorithm>
 #include <cmath>
@@ -75,7 +75,7 @@ void ScrapeHistory::add(const Event& event)
 
 void ScrapeHistory::addScrape(const Event& event)
 {
-    const std::pair key{event.node, event.fieldText("to")};
+    const std::pair key{event.node, field::to(event)};
     if (m_series.size() >= seriesMax && !m_series.contains(key))
         return;
     auto& [scrapes, isInterrupted] = m_series[key];
@@ -88,7 +88,7 @@ void ScrapeHistory::addScrape(const Event& event)
         .isUp = isUp,
         .isChange = std::exchange(isInterrupted, false) || isUp != previous.isUp,
         .timestampMs = std::clamp<std::int64_t>(event.fieldInteger("timestamp_ms"), 0, timestampMaxMs),
-        .duration = boundedDuration(event, "duration")});
+        .duration = std::chrono::round<std::chrono::milliseconds>(field::duration(event))});
     if (scrapes.size() > scrapesMax)
         scrapes.pop_front();
 }

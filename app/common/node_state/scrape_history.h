@@ -3,6 +3,7 @@
 // Records scrapes, up to the limits below. Provides the sample strips and scrape counts for any time in a run.
 
 #include "common/node_state/topology_state.h"
+#include "host/trace.h"
 
 #include <deque>
 #include <map>

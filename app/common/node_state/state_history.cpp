@@ -3,6 +3,7 @@
 #include "base/i18n.h"
 #include "cluster/picture/columns.h"
 #include "common/node_state/alert_tokens.h"
+#include "common/node_state/phone_state.h"
 #include "common/node_state/state_texts.h"
 #include "common/plain_text.h"
 #include "exercise/vocabulary.h"
@@ -83,9 +84,7 @@ void StateHistory::add(const std::vector<Event>& events)
 {
     for (const auto& event : events) {
         m_scrapes.add(event);
-        m_gossip.add(event);
-        m_phones.add(event);
-        m_alerts.add(event);
+        m_model.add(event);
         m_actions.add(event);
         m_writes.add(event);
         if (event.kind == kind::stepStarted)
@@ -133,7 +132,7 @@ TopologyState StateHistory::forAudience(const lab::Snapshot& snapshot, int step,
     auto out = forStep(snapshot, snapshot.guide, step, Viewer::Audience);
     for (auto& [name, card] : out.cards)
         if (card.phone && seenUntil < out.stepStart && out.stepStart != m_roundStart)
-            card.phone = m_phones.at(name, snapshot.now, out.parts.heartbeat, seenUntil);
+            card.phone = makePhoneState(m_model.notifications(), name, snapshot.now, out.parts.heartbeat, seenUntil);
     addUnpolledChanges(snapshot, out);
     return out;
 }
@@ -193,7 +192,7 @@ void StateHistory::countLikePrediction(Time start, Time moment, TopologyState& o
     for (auto& [name, card] : out.cards) {
         if (!card.phone)
             continue;
-        auto phone = m_phones.at(name, moment, out.parts.heartbeat, start - Duration{1});
+        auto phone = makePhoneState(m_model.notifications(), name, moment, out.parts.heartbeat, start - Duration{1});
         if (phone.stepCount() == card.phone->stepCount())
             continue;
         card.phone = std::move(phone);
@@ -205,14 +204,13 @@ std::map<std::string, model::HeldAlerts> StateHistory::findAlerts(const lab::Sna
 {
     // The real programs log too little to follow a single alert.
     const bool canReconstruct =
-        m_alerts.isComplete() && (snapshot.runtime == "simulated" || snapshot.runtime == "loopback");
+        m_model.alerts().isComplete() && (snapshot.runtime == "simulated" || snapshot.runtime == "loopback");
     std::map<std::string, model::HeldAlerts> out;
     for (const auto& node : snapshot.nodes) {
         if (node.alerts)
             out[node.name] = *node.alerts;
         else if (canReconstruct)
-            out[node.name] = m_alerts.alertsAt(node.name, snapshot.now,
-                [&](const model::Labels& labels) { return m_gossip.lastMuteChange(node.name, labels, snapshot.now); });
+            out[node.name] = m_model.alertsAt(node.name, snapshot.now);
     }
     return out;
 }
@@ -281,9 +279,9 @@ TopologyState StateHistory::at(
     for (const auto& node : snapshot.nodes) {
         const bool isAlertmanager = node.kind == lab::NodeKind::Alertmanager && !node.isGuest;
         if (parts.notificationLog && isAlertmanager)
-            out.cards[node.name].log = m_gossip.notificationLog(node.name, snapshot.now);
+            out.cards[node.name].log = m_model.gossip().notificationLog(node.name, snapshot.now);
         if (parts.silences && isAlertmanager)
-            out.cards[node.name].silences = m_gossip.silences(node, snapshot.now);
+            out.cards[node.name].silences = m_model.gossip().silences(node, snapshot.now);
         if (parts.disk && isAlertmanager) {
             const auto& silences = *out.cards[node.name].silences;
             const bool isActive = silences.newest && silences.newest->state == StoredRecord::State::Active;
@@ -291,13 +289,14 @@ TopologyState StateHistory::at(
                 .onDisk = node.silencesOnDisk};
         }
         if (parts.phone && hasIncomingLink(snapshot, lab::LinkLayer::Notification, node.name)) {
-            auto& phone = out.cards[node.name].phone = m_phones.at(node.name, snapshot.now, parts.heartbeat, countFrom);
+            auto& phone = out.cards[node.name].phone =
+                makePhoneState(m_model.notifications(), node.name, snapshot.now, parts.heartbeat, countFrom);
             if (snapshot.hidesCause())
                 hideReminders(*phone);
         }
     }
     if (parts.notificationLog || parts.silences)
-        out.lostGossip = m_gossip.lostGossip(snapshot.now);
+        out.lostGossip = m_model.gossip().lostGossip(snapshot.now);
     if (parts != lab::TopologyDisplayOptions())
         addGossipNotes(snapshot, out);
     return out;
@@ -320,7 +319,7 @@ void StateHistory::addGossipNotes(const lab::Snapshot& snapshot, TopologyState& 
 {
     for (const bool isSilence : {true, false})
         for (const auto& node : snapshot.nodes)
-            if (const auto record = m_gossip.recentArrival(node.name, isSilence, snapshot.now);
+            if (const auto record = m_model.gossip().recentArrival(node.name, isSilence, snapshot.now);
                 record && !isProcessDown(node) && !isOutdatedEntry(*record, node.name, snapshot))
                 out.linkNotes.push_back({.kind = isSilence ? LinkNote::Kind::Silence : LinkNote::Kind::LogEntry,
                     .from = record->peer,

@@ -5,13 +5,11 @@
 // because the event table discards old scrapes.
 
 #include "common/node_state/action_history.h"
-#include "common/node_state/alert_history.h"
-#include "common/node_state/gossip_history.h"
-#include "common/node_state/phone_history.h"
 #include "common/node_state/remote_write_history.h"
 #include "common/node_state/scrape_history.h"
 #include "common/node_state/topology_state.h"
 #include "exercise/snapshot.h"
+#include "tracking/alerting_model.h"
 
 #include <map>
 #include <string>
@@ -28,6 +26,7 @@ public:
     /// Records `events`, which must be in trace order.
     void add(const std::vector<Event>& events);
     const ScrapeHistory& scrapes() const { return m_scrapes; }
+    const tracking::AlertingModel& alerting() const { return m_model; }
     void clear() { *this = {}; }
 
     /// Returns when the latest experiment up to `moment` began: the start of the latest step that does more than ask
@@ -78,9 +77,7 @@ private:
     void addSamples(const lab::Snapshot& snapshot, TopologyState& out) const;
 
     ScrapeHistory m_scrapes;
-    GossipHistory m_gossip;
-    PhoneHistory m_phones;
-    AlertHistory m_alerts;
+    tracking::AlertingModel m_model;
     ActionHistory m_actions;
     RemoteWriteHistory m_writes;
     std::map<std::string, Time> m_stepStarts; ///< The start time of each exercise step, by step ID.

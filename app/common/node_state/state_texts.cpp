@@ -25,7 +25,7 @@ QString notificationKindLabel(const PhoneNotification& notification)
 {
     return notification.kind == PhoneNotification::Kind::Failed
         ? StateText::tr("failed %1×").arg(notification.attempts)
-        : sanitizeLine(explain::notificationKindText(notification.kind));
+        : sanitizeLine(tracking::notificationKindText(notification.kind));
 }
 
 QString describeRecords(const QString& heading, const StoredRecords& records, const QString& placeholder, Time start)

@@ -83,7 +83,7 @@ void hideReminder(lab::StoryBlock& block)
     if (!block.isReminder)
         return;
     if (block.kind == lab::StoryBlock::Kind::Received)
-        block.brief = explain::notificationKindText(explain::NotificationKind::Firing);
+        block.brief = tracking::notificationKindText(tracking::NotificationKind::Firing);
     block.text = block.brief;
 }
 

@@ -1,11 +1,6 @@
 #include "common/node_state/topology_state.h"
 
-#include "base/i18n.h"
-#include "base/text.h"
-#include "explain/history/group_history.h"
-
 #include <algorithm>
-#include <string_view>
 #include <tuple>
 
 namespace halab::app {
@@ -51,39 +46,6 @@ bool TopologyState::hasSameParts(const TopologyState& other) const
     return parts == other.parts &&
         std::ranges::equal(tokens, other.tokens, [](const auto& a, const auto& b) { return a.first == b.first; }) &&
         std::ranges::equal(cards, other.cards, {}, partsOf, partsOf);
-}
-
-std::string alertTitle(std::string_view name, std::string_view instance)
-{
-    constexpr std::size_t titleMax = 200;
-    // Omit default ports. Other ports stay, because they distinguish an alert about app:9100 from one about app.
-    for (const std::string_view defaultPort : {":80", ":8080", ":9090", ":9093"})
-        if (instance.ends_with(defaultPort))
-            instance.remove_suffix(defaultPort.size());
-    std::string out(name);
-    if (!name.empty() && !instance.empty())
-        out.append(" · ").append(instance);
-    return out.substr(0, titleMax);
-}
-
-std::string alertTitle(const Event& event)
-{
-    auto name = event.fieldText("alertname"),
-         instance = event.fieldText(event.field("instance") ? "instance" : "instances");
-    if (name.empty()) {
-        auto labels = explain::parseGroupKey(event.fieldText("group")).values;
-        name = labels["alertname"];
-        instance = labels["instance"];
-    }
-    const auto alerts = event.fieldInteger("firing") + event.fieldInteger("resolved");
-    const bool isMixed = event.fieldInteger("firing") > 0 && event.fieldInteger("resolved") > 0;
-    if (isMixed)
-        return alertTitle(name,
-            formatText(I18n::tr("%1 firing, %2 resolved", "alerts"),
-                {std::to_string(event.fieldInteger("firing")), std::to_string(event.fieldInteger("resolved"))}));
-    if (alerts > 1)
-        return alertTitle(name, I18n::tr("%n alert|%n alerts", nullptr, int(alerts)));
-    return alertTitle(name, instance.find(", ") == std::string::npos ? instance : std::string());
 }
 
 } // namespace halab::app

@@ -1,4 +1,4 @@
-#include "common/export_folder.h"
+#include "common/output/export_folder.h"
 
 #include "deploy/sources/source.h"
 #include "host/world.h"
@@ -14,7 +14,7 @@ namespace halab::app {
 
 namespace {
 
-tl::unexpected<Error> exportFolderError(const std::string& folder, const std::string& reason)
+std::unexpected<Error> exportFolderError(const std::string& folder, const std::string& reason)
 {
     return fail(ErrorKind::InvalidInput, folder + " " + reason);
 }

@@ -3,7 +3,7 @@
 // Writes an export to a folder. Never overwrites a folder that holds something other than an export.
 
 #include "base/result.h"
-#include "common/output_folder.h"
+#include "common/output/output_folder.h"
 #include "export/target.h"
 
 #include <string>

@@ -1,16 +1,19 @@
-#include "common/file_patch.h"
+#include "common/output/file_patch.h"
 
 #include "base/edit/annotated_line.h"
 #include "base/edit/line_diff.h"
 #include "base/i18n.h"
 #include "base/shell_quote.h"
+#include "base/text.h"
 #include "base/text_file.h"
-#include "common/output_folder.h"
+#include "common/output/audience.h"
+#include "common/output/output_folder.h"
+#include "deploy/pair_files.h"
 #include "deploy/paths.h"
+#include "deploy/secrets.h"
 #include "host/loopback/file_transaction.h"
 #include "host/world.h"
 
-#include <QDir>
 #include <QFileInfo>
 
 #include <cstring>
@@ -29,7 +32,7 @@ std::string toRealPath(const std::string& path)
                          : deploy::resolvePath(toRealPath(folderOf(path)), fileNameOf(path));
 }
 
-tl::unexpected<Error> failForFile(const std::string& pattern, const std::string& path)
+std::unexpected<Error> failForFile(const std::string& pattern, const std::string& path)
 {
     return fail(ErrorKind::InvalidInput, formatText(pattern, {path}));
 }
@@ -44,22 +47,32 @@ bool isRepositorySubfolder(const std::string& folder)
     return false;
 }
 
-/// Removes the folders of `path` that are empty, up to but not including `root`.
-void removeEmptyFolders(const std::string& root, const std::string& path)
+std::string formatFileDiff(const std::string& path, const FilePatch::File& file)
 {
-    std::string folder = folderOf(path);
-    while (!folder.empty() && QDir().rmdir(QString::fromStdString(deploy::resolvePath(root, folder))))
-        folder = folderOf(folder);
+    return edit::formatUnifiedDiff(path, file.before, file.isRemoved ? std::nullopt : std::optional(file.after),
+        [&](std::string_view line) { return file.secretLines.mayHoldSecret(line); });
+}
+
+void findSecretLines(FilePatch& patch, const edit::FileTexts& originalTexts)
+{
+    // Only the readers know the secrets of a configuration that is embedded in another file.
+    const auto known = deploy::findSecrets(deploy::readDeployment(originalTexts).deployment);
+    for (auto& [path, file] : patch.files)
+        if (!deploy::hasPairFileName(path))
+            file.secretLines = redact::SecretLines(path, {file.before.value_or(""), file.after}, known);
 }
 
 } // namespace
 
 std::string FilePatch::toUnifiedDiff() const
 {
-    std::string out;
-    for (const auto& [path, file] : files)
-        out += edit::formatUnifiedDiff(path, file.before, file.isRemoved ? std::nullopt : std::optional(file.after));
-    return out;
+    return joined(files, "", [](const auto& entry) { return formatFileDiff(entry.first, entry.second); });
+}
+
+std::string FilePatch::toMaskedDiff() const
+{
+    return joined(files, "",
+        [](const auto& entry) { return entry.second.secretLines.maskDiff(formatFileDiff(entry.first, entry.second)); });
 }
 
 std::string FilePatch::formatGitCommand() const
@@ -75,8 +88,9 @@ std::string FilePatch::describeGitRisk() const
     std::vector<std::string> paths;
     for (const auto& [path, file] : files) {
         struct stat status { };
-        if (file.before && !file.isRemoved && ::stat(deploy::resolvePath(folder, path).c_str(), &status) == 0 &&
-            ((status.st_mode & S_IROTH) == 0 || status.st_uid != ::geteuid()))
+        if (file.isPrivateCopy ||
+            (file.before && !file.isRemoved && ::stat(deploy::resolvePath(folder, path).c_str(), &status) == 0 &&
+                ((status.st_mode & S_IROTH) == 0 || status.st_uid != ::geteuid())))
             paths.push_back(path);
     }
     if (paths.empty())
@@ -121,28 +135,28 @@ Status FilePatch::checkFiles() const
 
 Result<std::string> FilePatch::apply() const
 {
+    const std::string root = folder.empty() ? "." : folder;
+    HALAB_TRY(recoverInterruptedWrite(root));
     HALAB_TRY(checkFiles());
+    HALAB_TRY(writeSecretFiles(folder, secretFiles));
     edit::FileTexts previous;
     FileChanges changes;
     std::vector<std::string> newFiles;
     for (const auto& [path, file] : files) {
-        FileChange& change = changes.files[deploy::resolvePath(folder, path)];
+        FileChange& change = changes.files[root + '/' + path];
         if (!file.isRemoved)
             change.content = file.after;
         if (file.before) {
             previous[path] = *file.before;
         } else {
-            change.permissions = 0644; // a container reads it as another user, and it has no secret
+            change.permissions = file.isPrivateCopy ? 0600 : 0644; // a container reads rules as another user
             newFiles.push_back(path);
         }
     }
-    auto backup = writeBackup(folder.empty() ? "." : folder, previous, newFiles);
+    auto backup = writeBackup(root, previous, newFiles);
     HALAB_TRY(backup);
-    if (const auto error = loopback::applyFileChangesInPlace(changes))
+    if (const auto error = loopback::applyFolderChanges(root, changes, {.overwritesInPlace = true}))
         return failForFile(I18n::tr("No file is changed: %1"), error->path + ": " + std::strerror(error->errorNumber));
-    for (const auto& [path, file] : files)
-        if (file.isRemoved)
-            removeEmptyFolders(folder, path);
     return deploy::resolvePath(folder, *backup);
 }
 
@@ -193,7 +207,23 @@ Result<FilePatch> makeFilePatch(
             return failForFile(I18n::tr("%1 cannot be patched. Save it as UTF-8, with LF or CRLF."), name);
         out.files[path] = {bytes, *encoded};
     }
+    findSecretLines(out, originals.texts);
     return out;
+}
+
+Result<FilePatch> makePairPatch(
+    const OriginalFiles& originals, const edit::FileTexts& changed, const pairing::PairResult& pair)
+{
+    auto patch = makeFilePatch(originals, changed, pair.removedFiles);
+    HALAB_TRY(patch);
+    patch->secretFiles = pair.secretFiles;
+    for (const auto& [copy, original] : pair.originalsOfCopies) {
+        const std::string path = toRealPath(deploy::resolvePath(originals.base, copy));
+        const auto file = patch->files.find(std::string(deploy::relativeToFolder(toRealPath(patch->folder), path)));
+        if (file != patch->files.end() && !file->second.before)
+            file->second.isPrivateCopy = !isReadableByEveryone(deploy::resolvePath(originals.base, original));
+    }
+    return patch;
 }
 
 } // namespace halab::app

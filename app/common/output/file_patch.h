@@ -4,6 +4,8 @@
 // only code that writes to those files.
 
 #include "base/edit/text_edit.h"
+#include "pairing/pair.h"
+#include "redact/secret_lines.h"
 
 #include <map>
 #include <optional>
@@ -18,13 +20,18 @@ struct FilePatch {
         std::optional<std::string> before; ///< std::nullopt for a new file.
         std::string after;
         bool isRemoved = false; ///< If true, `after` is empty.
+        bool isPrivateCopy = false; ///< True for a new file whose original not everybody can read.
+        redact::SecretLines secretLines = {};
     };
 
     std::string folder;
     std::map<std::string, File> files = {}; ///< By the path relative to `folder`.
+    edit::FileTexts secretFiles = {}; ///< Written by apply(), and in no diff. See writeSecretFiles().
 
-    /// Returns the patch as `git apply` reads it in `folder`.
+    /// Returns the patch as `git apply` reads it in `folder`. Its context avoids secrets as far as git allows.
     std::string toUnifiedDiff() const;
+    /// Returns the patch for display. It equals toUnifiedDiff() unless that holds a secret.
+    std::string toMaskedDiff() const;
     /// Returns the git command that takes toUnifiedDiff() on standard input, in the current working directory.
     std::string formatGitCommand() const;
     /// Returns a warning if git would make a private file readable, or change an owner. Otherwise returns "".
@@ -51,5 +58,8 @@ struct OriginalFiles {
 /// patch. `removed` names files of `originals` that the patch deletes.
 Result<FilePatch> makeFilePatch(
     const OriginalFiles& originals, const edit::FileTexts& changed, const std::set<std::string>& removed = {});
+/// Like the above, for `changed` texts that include those of `pair`. Adds what else the pair writes and removes.
+Result<FilePatch> makePairPatch(
+    const OriginalFiles& originals, const edit::FileTexts& changed, const pairing::PairResult& pair);
 
 } // namespace halab::app

@@ -1,4 +1,4 @@
-#include "common/output_file.h"
+#include "common/output/output_file.h"
 
 #include "base/i18n.h"
 #include "base/text.h"
@@ -6,6 +6,7 @@
 #include "host/loopback/file_transaction.h"
 #include "host/world.h"
 
+#include <algorithm>
 #include <cerrno>
 #include <cstdlib>
 #include <cstring>
@@ -18,7 +19,7 @@ namespace halab::app {
 
 namespace {
 
-tl::unexpected<Error> errnoErrorForPath(const std::string& path)
+std::unexpected<Error> errnoErrorForPath(const std::string& path)
 {
     return fail(ErrorKind::Io, path + ": " + std::strerror(errno));
 }
@@ -56,13 +57,14 @@ std::string resolveSymlinks(const std::string& path)
 bool isStream(const struct stat& fileStat) { return !S_ISREG(fileStat.st_mode) || findStandardStream(fileStat) >= 0; }
 
 /// Checks that the existing regular file `path` may be replaced.
-Status checkReplaceable(const std::string& path, OutputKind kind)
+Status checkReplaceable(const std::string& path, std::size_t size, OutputKind kind)
 {
     if (::access(path.c_str(), W_OK) != 0)
         return errnoErrorForPath(path); // Respect a read-only file, although a rename could replace it.
-    const auto prefix = makeMachineHost()->host().disk().readRange(path, 0, outputPrefixBytes);
-    HALAB_TRY(prefix);
-    if (prefix->empty() || isEarlierOutput(kind, *prefix))
+    constexpr std::size_t examinedBytesMax = 64UL * 1024 * 1024;
+    const auto content = makeMachineHost()->host().disk().readRange(path, 0, std::min(size, examinedBytesMax));
+    HALAB_TRY(content);
+    if (content->empty() || isEarlierOutput(kind, *content))
         return {};
     return fail(ErrorKind::InvalidInput,
         formatText(I18n::tr("%1 already exists, and is not an earlier output of this kind. Choose another name, or "
@@ -91,7 +93,7 @@ Status checkOutputFile(const std::string& path, OutputKind kind, const std::vect
         if (isStream(old))
             return {};
         HALAB_TRY(checkIsNoInput(path, inputs));
-        HALAB_TRY(checkReplaceable(path, kind));
+        HALAB_TRY(checkReplaceable(path, std::size_t(old.st_size), kind));
     } else if (errno != ENOENT) {
         return errnoErrorForPath(path);
     }

@@ -4,7 +4,7 @@
 // output replaces only an empty file or an earlier output of its kind, and never an input.
 
 #include "base/result.h"
-#include "common/output_kind.h"
+#include "common/output/output_kind.h"
 
 #include <string>
 #include <string_view>

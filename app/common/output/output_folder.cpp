@@ -1,13 +1,13 @@
-#include "common/output_folder.h"
+#include "common/output/output_folder.h"
 
 #include "base/edit/line_diff.h"
 #include "base/hash.h"
 #include "base/i18n.h"
 #include "base/text.h"
-#include "common/renamed_outputs.h"
+#include "common/output/renamed_outputs.h"
+#include "host/loopback/file_transaction.h"
 #include "host/world.h"
 
-#include <QDir>
 #include <QFile>
 #include <QFileInfo>
 
@@ -62,18 +62,6 @@ std::optional<std::string> carryEdits(const std::optional<std::string>& edited, 
     return sha256Hex(former) == previousChecksum ? edit::mergeLineChanges(*edited, former, generated) : std::nullopt;
 }
 
-/// Moves what the user has added to the folder of a renamed machine. A file that cannot move stays, with its folder.
-void moveRemainingFiles(const QString& from, const QString& to)
-{
-    if (const QFileInfo info(from); info.isSymLink() || !info.isDir())
-        return;
-    for (const QString& name : QDir(from).entryList(QDir::AllEntries | QDir::Hidden | QDir::NoDotAndDotDot))
-        if (const QString source = from + u'/' + name, target = to + u'/' + name;
-            QFileInfo::exists(target) || !QDir().rename(source, target))
-            moveRemainingFiles(source, target);
-    QDir().rmdir(from);
-}
-
 std::string findUnusedBackupFolder(const Disk& disk, const std::string& root)
 {
     for (int number = 1;; ++number)
@@ -96,35 +84,55 @@ Status checkForLinkedFolders(const std::string& root, const FileChanges& changes
     return {};
 }
 
-/// Applies `changes`, and writes `backups` below the backup folder of `root`, which only its owner can read.
-Status applyWithBackups(Disk& disk, const std::string& root, FileChanges changes, const TextsByPath& backups)
+/// Applies `changes`, and writes `backups` below the backup folder of `folder`, which only its owner can read.
+Status applyWithBackups(const std::string& folder, FileChanges changes, const TextsByPath& backups,
+    const loopback::FolderWriteOptions& options = {})
 {
-    const std::string backupRoot = root + std::string(outputBackupName);
+    const std::string root = folder + '/', backupRoot = root + std::string(outputBackupName);
     if (!backups.empty())
         changes.files[backupRoot + "/.gitignore"] = {"*\n", 0600};
     for (const auto& [path, content] : backups)
         changes.files[path] = {content, 0600};
     HALAB_TRY(checkForLinkedFolders(root, changes));
-    HALAB_TRY(disk.apply(changes));
-    if (!backups.empty())
-        QFile::setPermissions(
-            QString::fromStdString(backupRoot), QFile::ReadOwner | QFile::WriteOwner | QFile::ExeOwner);
+    if (const auto error = loopback::applyFolderChanges(folder, changes, options))
+        return std::unexpected(error->toError());
+    // Also without a new backup, because the process that wrote the last one may have been killed at this point.
+    if (const QFileInfo info(QString::fromStdString(backupRoot)); info.isDir() && !info.isSymLink())
+        QFile::setPermissions(info.filePath(), QFile::ReadOwner | QFile::WriteOwner | QFile::ExeOwner);
     return {};
 }
 
 } // namespace
 
+Result<bool> recoverInterruptedWrite(const std::string& folder)
+{
+    const auto recovery = loopback::recoverFolder(folder);
+    if (!recovery)
+        return fail(ErrorKind::Io,
+            formatText(I18n::tr("An interrupted write cannot be taken back: %1. To keep the files as they are, delete "
+                                "%2 in their folder."),
+                {recovery.error().message, std::string(loopback::journalFileName)}));
+    if (recovery->editedFiles.empty())
+        return recovery->isRolledBack;
+    return fail(ErrorKind::InvalidInput,
+        formatText(I18n::tr("An interrupted write is taken back, except in the files that were edited since. Compare "
+                            "them with their earlier versions, and then try again: %1"),
+            {joined(
+                recovery->editedFiles, ", ", [](const auto& file) { return file.first + " (" + file.second + ')'; })}));
+}
+
 Result<std::string> writeBackup(const std::string& folder, const std::map<std::string, std::string>& files,
     const std::vector<std::string>& newFiles)
 {
     const auto machine = makeMachineHost();
-    const std::string root = folder + '/', name = findUnusedBackupFolder(machine->host().disk(), root);
+    const std::string root = folder + '/';
+    std::string name = findUnusedBackupFolder(machine->host().disk(), root);
     TextsByPath backups;
     for (const auto& [path, content] : files)
         backups[root + name + '/' + path] = content;
     for (const std::string& path : newFiles)
         backups[root + name + std::string(newFilesSuffix)] += path + '\n';
-    HALAB_TRY(applyWithBackups(machine->host().disk(), root, {}, backups));
+    HALAB_TRY(applyWithBackups(folder, {}, backups));
     return name;
 }
 
@@ -132,7 +140,7 @@ Result<PreservedEdits> writeOutputFolder(
     const std::string& folder, const FileChanges& files, std::string_view secretsFolder, OutputLayout layout)
 {
     const auto machine = makeMachineHost();
-    Disk& disk = machine->host().disk();
+    const Disk& disk = machine->host().disk();
     const std::string root = folder + '/', publicList = root + std::string(outputChecksumsName),
                       secretList = root + std::string(secretsFolder) + std::string(outputChecksumsName);
     auto previous = readChecksums(disk, publicList);
@@ -171,9 +179,7 @@ Result<PreservedEdits> writeOutputFolder(
 
     for (const auto& [path, content] : lists)
         changes.files[path] = {content, path == publicList ? 0644 : 0600};
-    HALAB_TRY(applyWithBackups(disk, root, std::move(changes), backups));
-    for (const auto& [name, formerName] : out.formerNames)
-        moveRemainingFiles(QString::fromStdString(root + formerName), QString::fromStdString(root + name));
+    HALAB_TRY(applyWithBackups(folder, std::move(changes), backups, {.mergedFolders = out.formerNames}));
     return out;
 }
 

@@ -32,6 +32,10 @@ enum class OutputLayout { Plain, ByMachine };
 Result<PreservedEdits> writeOutputFolder(const std::string& folder, const FileChanges& files,
     std::string_view secretsFolder = {}, OutputLayout layout = OutputLayout::Plain);
 
+/// Ends a write that a killed process has left in `folder`, and returns true if it was taken back. Call it before
+/// reading a folder in order to write to it. Fails once if the user must compare a file that they have edited since.
+Result<bool> recoverInterruptedWrite(const std::string& folder);
+
 /// Writes `files` into a new backup below `folder`, and returns its path. All paths are relative to `folder`.
 /// `newFiles` did not exist before the change, and are listed in a file beside the backup.
 Result<std::string> writeBackup(const std::string& folder, const std::map<std::string, std::string>& files,

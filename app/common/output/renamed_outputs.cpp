@@ -1,4 +1,4 @@
-#include "common/renamed_outputs.h"
+#include "common/output/renamed_outputs.h"
 
 #include "base/hash.h"
 #include "base/text.h"

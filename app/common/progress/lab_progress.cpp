@@ -1,5 +1,7 @@
 #include "common/progress/lab_progress.h"
 
+#include "base/i18n.h"
+#include "base/text.h"
 #include "common/plain_text.h"
 #include "common/progress/found_ways.h"
 #include "common/progress/saved_runs.h"
@@ -40,6 +42,14 @@ bool keepLowestNumbers(QMap<QString, int>& numbers, const QMap<QString, int>& ot
     for (auto cause = others.begin(); cause != others.end(); ++cause)
         numbers.insert(cause.key(), std::min(cause.value(), before.value(cause.key(), cause.value())));
     return numbers != before;
+}
+
+Status syncSettings(QSettings& settings)
+{
+    settings.sync();
+    if (settings.status() != QSettings::AccessError)
+        return {};
+    return fail(ErrorKind::Io, formatText(I18n::tr("%1 cannot be written."), {settings.fileName().toStdString()}));
 }
 
 } // namespace
@@ -103,6 +113,13 @@ QString LabProgress::recentUnfinishedLabId(const QDateTime& now)
     return settings.value(QStringLiteral("progress/last")).toString();
 }
 
+ProgressRecorder::ProgressRecorder(const std::function<void(const std::string&)>& warn)
+    : m_failures([warn](const Error& error) {
+        warn(formatText(I18n::tr("HA Lab could not save your progress. %1"), {error.toString()}));
+    })
+{
+}
+
 bool ProgressRecorder::record(const QString& labId, const lab::Snapshot& snapshot, bool hasStartedOver)
 {
     const auto& guide = snapshot.guide;
@@ -121,7 +138,9 @@ bool ProgressRecorder::record(const QString& labId, const lab::Snapshot& snapsho
         .edits = step ? step->edits : nullptr};
     if (guide.isCatchingUp() || std::exchange(m_recordedState, state) == state)
         return false;
-    if (!SavedRuns::save(labId, guide, snapshot.timing, snapshot.seed, hasStartedOver))
+    auto settings = userSettings(); // Qt forgets unwritten values along with the last object for their file
+    Status editsWritten;
+    if (!SavedRuns::save(labId, guide, snapshot.timing, snapshot.seed, hasStartedOver, &editsWritten))
         progress.step = LabProgress::load(labId).step;
     if (guide.incident && guide.incident->report->outcome == lab::IncidentReport::Outcome::Solved) {
         const auto cause = QString::fromStdString(guide.incident->cause);
@@ -130,6 +149,7 @@ bool ProgressRecorder::record(const QString& labId, const lab::Snapshot& snapsho
     }
     progress.save(labId);
     saveFoundWay(guide);
+    m_failures.check(editsWritten ? syncSettings(settings) : editsWritten);
     return true;
 }
 

@@ -2,12 +2,16 @@
 
 // The student's stored progress per lab, which the window and the terminal share.
 
+#include "common/drafts/write_failure.h"
 #include "exercise/lab_command.h"
 #include "exercise/snapshot.h"
 
 #include <QDateTime>
 #include <QMap>
 #include <QString>
+
+#include <functional>
+#include <string>
 
 namespace halab::app {
 
@@ -46,9 +50,13 @@ struct LabProgress {
 /// Stores the progress of one running lesson: its score, its finished steps, and the way in which a challenge was won.
 class ProgressRecorder {
 public:
+    /// `warn` shows a sentence to the student when the writes begin to fail.
+    explicit ProgressRecorder(const std::function<void(const std::string&)>& warn);
+
     /// Writes if the step, its edits or the score have changed since the last call. `hasStartedOver` lets this run
     /// replace a saved run that got further. Returns true if it wrote.
     bool record(const QString& labId, const lab::Snapshot& snapshot, bool hasStartedOver);
+    bool isFailing() const { return m_failures.isFailing(); }
 
 private:
     struct RecordedState {
@@ -61,6 +69,7 @@ private:
     };
 
     RecordedState m_recordedState;
+    WriteFailureReporter m_failures;
 };
 
 } // namespace halab::app

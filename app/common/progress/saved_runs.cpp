@@ -46,8 +46,8 @@ lab::SavedRun SavedRuns::withEdits(const QString& labId, const lab::SavedRun& ru
     return lab::journal::withPrivateEdits(run, file.readAll().toStdString());
 }
 
-bool SavedRuns::save(
-    const QString& labId, const lab::GuideView& guide, const std::string& timing, std::uint64_t seed, bool startedOver)
+bool SavedRuns::save(const QString& labId, const lab::GuideView& guide, const std::string& timing, std::uint64_t seed,
+    bool startedOver, Status* written)
 {
     if (guide.ready && guide.finished) {
         removeSavedRun(labId);
@@ -59,20 +59,23 @@ bool SavedRuns::save(
     if (guide.isCatchingUp() || !isResumable(run) || isBehind)
         return !stored;
     if (run.steps.size() < guide.steps.size())
-        overwrite(labId, run);
+        overwrite(labId, run, written);
     return true;
 }
 
-void SavedRuns::overwrite(const QString& labId, const lab::SavedRun& run)
+void SavedRuns::overwrite(const QString& labId, const lab::SavedRun& run, Status* written)
 {
     userSettings().setValue(savedRunKey(labId), QString::fromStdString(toJson(run)));
     const auto path = savedEditsPath(labId);
     // If the edits cannot be written, the resumed lab says that they are missing.
-    const bool isWritten = run.hasEdits() &&
-        makeMachineHost()->host().disk().apply(
-            {.files = {{path.toStdString(), {lab::journal::toPrivateJson(run), 0600}}}, .syncs = false});
-    if (!isWritten)
+    const auto status = !run.hasEdits()
+        ? Status()
+        : makeMachineHost()->host().disk().apply(
+              {.files = {{path.toStdString(), {lab::journal::toPrivateJson(run), 0600}}}, .syncs = false});
+    if (!run.hasEdits() || !status)
         QFile::remove(path);
+    if (written != nullptr)
+        *written = status;
 }
 
 } // namespace halab::app

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "base/result.h"
 #include "exercise/guide_view.h"
 #include "lab/saved_run.h"
 
@@ -19,11 +20,13 @@ public:
     static lab::SavedRun withEdits(const QString& labId, const lab::SavedRun& run);
     /// Saves the steps completed so far, so that the run can be resumed. Deletes the saved run if the exercise is
     /// finished. Saves nothing before the first complete step or edit. A saved run with more completed steps is
-    /// overwritten only if `startedOver` is true. Returns false if an earlier saved run was kept instead.
+    /// overwritten only if `startedOver` is true. Returns false if an earlier saved run was kept instead. `written`
+    /// is as for overwrite().
     static bool save(const QString& labId, const lab::GuideView& guide, const std::string& timing,
-        std::uint64_t seed = 0, bool startedOver = false);
-    /// Replaces the saved run unconditionally, for example with an imported one.
-    static void overwrite(const QString& labId, const lab::SavedRun& run);
+        std::uint64_t seed = 0, bool startedOver = false, Status* written = nullptr);
+    /// Replaces the saved run unconditionally, for example with an imported one. `written` receives the error if the
+    /// edits cannot be written.
+    static void overwrite(const QString& labId, const lab::SavedRun& run, Status* written = nullptr);
 };
 
 } // namespace halab::app

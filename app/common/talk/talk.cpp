@@ -54,7 +54,7 @@ TalkPart planItem(const TalkItem& item, const TalkItem* next, const std::string&
 Talk arrangeTalk(const lab::CourseTrack& track, const TalkDays& days, const std::string& timing)
 {
     const auto titleCard = makeTitleCard(track.title, track.description);
-    Talk talk{.title = track.title.empty() ? titleCard.headline : track.title};
+    Talk talk{.title = track.title.empty() ? titleCard.headline : track.title, .trackId = track.id, .timing = timing};
     std::ranges::replace(talk.title, '\n', ' ');
     talk.parts.push_back({.title = talk.title, .cards = {titleCard}, .invitesAudience = true});
     const bool isFramed = !track.id.empty(); // a list of labs is a part of somebody else's talk
@@ -76,28 +76,6 @@ Talk arrangeTalk(const lab::CourseTrack& track, const TalkDays& days, const std:
     const auto endingCard = makeEndingCard(track.title, track.ending);
     talk.parts.push_back({.title = endingCard.headline, .cards = {endingCard}});
     return talk;
-}
-
-Result<Talk> planTalkOfLabs(const std::vector<std::string>& names, const std::string& timing)
-{
-    const auto machine = makeMachineHost();
-    const auto course = lab::loadCourse(machine->host().disk(), labsFolder());
-    std::vector<TalkItem> items;
-    for (const auto& name : names) {
-        const auto folder = findLab(name);
-        HALAB_TRY(folder);
-        const auto summary = lab::summarizeExercise(machine->host().disk(), *folder);
-        if (!summary.error.empty())
-            return fail(ErrorKind::InvalidInput, summary.error);
-        if (summary.isCluster)
-            return fail(
-                ErrorKind::InvalidInput, name + ": " + I18n::tr("A cluster without steps has no scenes of its own."));
-        const auto entry = course.entries.find(*folder);
-        items.push_back({.lab = summary,
-            .number = entry == course.entries.end() ? std::string() : entry->second.label(),
-            .minutes = summary.minutes});
-    }
-    return arrangeTalk({}, {items}, timing);
 }
 
 QStringList listTrackNames()
@@ -129,7 +107,29 @@ std::optional<Talk> planTrackTalk(const std::string& courseFolder, const std::st
 Talk planLabTalk(const std::string& folder, const std::string& timing)
 {
     const auto title = lab::summarizeExercise(makeMachineHost()->host().disk(), folder).title;
-    return {.title = title, .parts = {{.title = title, .labFolder = folder, .timing = timing}}};
+    return {.title = title, .parts = {{.title = title, .labFolder = folder, .timing = timing}}, .timing = timing};
+}
+
+Result<Talk> planTalkOfLabs(const std::vector<std::string>& names, const std::string& timing)
+{
+    const auto machine = makeMachineHost();
+    const auto course = lab::loadCourse(machine->host().disk(), labsFolder());
+    std::vector<TalkItem> items;
+    for (const auto& name : names) {
+        const auto folder = findLab(name);
+        HALAB_TRY(folder);
+        const auto summary = lab::summarizeExercise(machine->host().disk(), *folder);
+        if (!summary.error.empty())
+            return fail(ErrorKind::InvalidInput, summary.error);
+        if (summary.isCluster)
+            return fail(
+                ErrorKind::InvalidInput, name + ": " + I18n::tr("A cluster without steps has no scenes of its own."));
+        const auto entry = course.entries.find(*folder);
+        items.push_back({.lab = summary,
+            .number = entry == course.entries.end() ? std::string() : entry->second.label(),
+            .minutes = summary.minutes});
+    }
+    return arrangeTalk({}, {items}, timing);
 }
 
 Result<Talk> planNamedTalk(const std::vector<std::string>& names, const std::string& timing)
@@ -143,7 +143,7 @@ Result<Talk> planNamedTalk(const std::vector<std::string>& names, const std::str
     else if (const auto track = planTrackTalk(labsFolder(), names.front(), preferredTiming))
         talk = *track;
     else
-        return tl::unexpected(suggestTrack(names.front(), folder.error()));
+        return std::unexpected(suggestTrack(names.front(), folder.error()));
     if (talk && !timing.empty() && std::ranges::count(talk->parts, timing, &TalkPart::timing) == 0)
         return fail(ErrorKind::NotFound, "none of these labs has the timing '" + timing + "'");
     return talk;

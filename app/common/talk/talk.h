@@ -20,7 +20,7 @@ struct TalkAssignment {
 
 /// A title, an agenda, an exercise, a challenge, a break or the ending.
 struct TalkPart {
-    std::string title; ///< For bookmarks and progress.
+    std::string title; ///< For the progress.
     std::vector<lab::Scene> cards = {}; ///< Scenes that need no lab. They come before the demo.
     std::string labFolder = {}; ///< The lab whose demo follows the cards. May be empty.
     std::string timing = {}; ///< The timing with which that lab runs.
@@ -32,6 +32,8 @@ struct TalkPart {
 struct Talk {
     std::string title;
     std::vector<TalkPart> parts = {};
+    /// What the talk was planned with. `trackId` is empty for one lab or a list of labs.
+    std::string trackId = {}, timing = {};
 };
 
 /// Plans the track `id` of the course in `courseFolder`, or returns std::nullopt if there is none. Its challenges are
@@ -40,6 +42,9 @@ std::optional<Talk> planTrackTalk(const std::string& courseFolder, const std::st
 
 /// Plans the demo of one lab, without any cards.
 Talk planLabTalk(const std::string& folder, const std::string& timing);
+
+/// Plans a talk of several labs, with a title and an agenda. A lab that lacks `timing` gets its first one.
+Result<Talk> planTalkOfLabs(const std::vector<std::string>& names, const std::string& timing);
 
 /// Plans what a command line names: one track of the built-in course, one lab, or several labs. A lab takes precedence
 /// over a track of the same name. An empty `timing` means the first one of a single lab, and otherwise classroom.

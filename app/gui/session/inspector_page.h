@@ -5,6 +5,7 @@
 #include "exercise/snapshot.h"
 #include "gui/session/node_mark.h"
 #include "gui/session/past_moment.h"
+#include "tracking/gossip_history.h"
 
 #include <QString>
 #include <QWidget>
@@ -17,7 +18,8 @@ struct InspectionTarget {
     const lab::NodeView* view; ///< State of the node; nullptr for the cluster.
     lab::SnapshotPtr snapshot; ///< Lab state at the inspected moment.
     PastMomentPtr past; ///< The past point of the run that is being inspected, or nullptr in the live view.
-    const explain::DeliveryTracker& deliveries; ///< Notification deliveries up to the inspected moment.
+    const tracking::DeliveryTracker& deliveries; ///< Notification deliveries up to the inspected moment.
+    const tracking::GossipHistory& gossip; ///< Of the whole run.
 };
 
 /// One tab of the inspector. The inspector drives it through the virtual functions.

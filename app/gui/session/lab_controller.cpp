@@ -167,35 +167,15 @@ void LabController::open(const lab::SessionOptions& options)
 void LabController::openReplay(
     const lab::journal::Journal& journal, const lab::journal::JournalPosition& until, const QString& pauseText)
 {
-    openFork(journal, until, -1, until, pauseText);
-}
-
-void LabController::openFork(const lab::journal::Journal& journal, const lab::journal::JournalPosition& from, int fork,
-    const lab::journal::JournalPosition& end, const QString& pauseText)
-{
     const auto generation = beginOpening();
     enterPausedState(pauseText);
     m_isRestoringRun = true;
-    callLater(m_worker, [this, journal, from, fork, end, options = m_options, generation] {
+    callLater(m_worker, [this, journal, until, options = m_options, generation] {
         m_worker->open(
             options, generation, [&](lab::LessonController& pilot, const lab::SessionOptions& sessionOptions) {
-                pilot.replay(journal, from, fork, end, sessionOptions);
+                pilot.replay(journal, until, sessionOptions);
             });
     });
-}
-
-void LabController::openSolved()
-{
-    m_options.runtime = "simulated";
-    m_options.resume = {};
-    auto options = m_options;
-    if (m_snapshot)
-        options.seed = m_snapshot->seed; // selects the same hidden faults
-    const auto generation = beginOpening();
-    enterPausedState({});
-    m_isRestoringRun = true;
-    callLater(m_worker,
-        [this, options, generation] { m_worker->open(options, generation, &lab::LessonController::openSolved); });
 }
 
 void LabController::enterPausedState(const QString& pauseText)
@@ -214,7 +194,11 @@ void LabController::fetchJournal(
     QObject* context, std::function<void(const lab::journal::Journal&, const lab::journal::JournalPosition& now)> done)
 {
     callLater(m_worker, [this, postToGui = makeGuiDispatcher(context), done = std::move(done)] {
-        if (const auto* session = m_worker->session())
+        const auto* session = m_worker->session();
+        if (session && !session->isComplete())
+            postToGui(
+                [this] { Q_EMIT refused(tr("This run is too long to be replayed. Start over, then try again.")); });
+        else if (session)
             postToGui([done, journal = session->journal(), now = session->position()] { done(journal, now); });
     });
 }
@@ -434,7 +418,10 @@ void LabController::handleEnginePause(const lab::Snapshot& snapshot)
         m_pause.number = pause.number;
         return;
     }
+    const bool isOver = pause.isChosenByLab() && snapshot.speed > 0; // a change from outside can end it
     if (pause.number == m_pause.number) {
+        if (isOver && m_isPaused && m_pause.isChosenByLab() && m_pendingRunCommands == 0)
+            return setPaused(false);
         const bool isShown = m_isPaused && m_pause.byLab && !m_pause.text.empty();
         // the student has done what the pause asked for
         if (isShown && std::exchange(m_pause.text, pause.text) != pause.text)
@@ -443,7 +430,7 @@ void LabController::handleEnginePause(const lab::Snapshot& snapshot)
     }
     m_pause = pause;
     m_until = lab::RunUntil::Nothing;
-    if (m_pendingRunCommands > 0)
+    if (m_pendingRunCommands > 0 || isOver)
         return m_pause.text.clear();
     m_isPaused = true;
     constexpr qreal halfway = 0.5;

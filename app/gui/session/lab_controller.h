@@ -53,12 +53,6 @@ public:
     /// delay, through the same signals as live updates. Emits opened() on success, or failed().
     void openReplay(
         const lab::journal::Journal& journal, const lab::journal::JournalPosition& until, const QString& pauseText);
-    /// Opens a what-if run. Replays the recorded inputs in `journal` up to `from`. Then plays the alternative actions
-    /// of GuideView::forks[fork] up to `end`, and pauses with `pauseText`.
-    void openFork(const lab::journal::Journal& journal, const lab::journal::JournalPosition& from, int fork,
-        const lab::journal::JournalPosition& end, const QString& pauseText);
-    /// Reopens the lab in the simulated world, plays its reference solution and pauses at the end.
-    void openSolved();
 
     const lab::SessionOptions& options() const override { return m_options; }
     bool isOpen() const { return m_open; }

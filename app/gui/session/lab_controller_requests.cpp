@@ -95,7 +95,7 @@ void LabController::fireAlert(
         };
         if (auto* session = m_worker->session())
             if (const auto fired = session->fire(alert, reportResult); !fired)
-                reportResult(tl::unexpected(fired.error()));
+                reportResult(std::unexpected(fired.error()));
     });
 }
 
@@ -118,7 +118,7 @@ void LabController::redesign(
         RedesignResult result{.name = {}, .before = fetchState(), .after = {}};
         const auto name = session->redesign(change, lab::Actor::Student);
         if (!name)
-            return m_worker->report(tl::unexpected(name.error()));
+            return m_worker->report(std::unexpected(name.error()));
         result.name = QString::fromStdString(*name);
         result.after = fetchState();
         const auto& step = change.verb == lab::DesignEdit::redo ? result.after->nextUndo : result.after->nextRedo;
@@ -148,7 +148,7 @@ void LabController::fetchRecording(QObject* context, std::function<void(const QB
         auto* session = m_worker->session();
         const auto file = session ? session->recording({}) : fail(ErrorKind::InvalidInput, "no lab is running");
         if (!file)
-            m_worker->report(tl::unexpected(file.error()));
+            m_worker->report(std::unexpected(file.error()));
         postToGui([done, file = file ? QByteArray::fromStdString(*file) : QByteArray()] { done(file); });
     });
 }

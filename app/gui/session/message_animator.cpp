@@ -2,6 +2,7 @@
 
 #include "host/vocabulary.h"
 #include "gui/kit/widgets/text/display_text.h"
+#include "tracking/event_fields.h"
 
 #include <QCoreApplication>
 
@@ -17,8 +18,6 @@ namespace {
 constexpr qreal inTheMiddle = 0.5;
 constexpr std::chrono::milliseconds againTime{1800};
 
-QString glyphField(const Event& event, std::string_view key) { return QString::fromStdString(event.fieldText(key)); }
-
 struct GlyphText {
     Q_DECLARE_TR_FUNCTIONS(MessageAnimator)
 };
@@ -28,7 +27,7 @@ MovingGlyph travelling(const Event& event, Glyph glyph, lab::LinkLayer layer, QS
     MovingGlyph moving;
     moving.label = std::move(label);
     moving.from = QString::fromStdString(event.node);
-    moving.to = glyphField(event, "to");
+    moving.to = QString::fromStdString(field::to(event));
     moving.glyph = glyph;
     moving.layer = layer;
     return moving;
@@ -60,13 +59,13 @@ std::optional<MovingGlyph> MessageAnimator::glyphOf(const Event& event)
     if (event.kind == kind::gossipSend)
         return gossipGlyph(event);
     if (event.kind == kind::alertPost) {
-        const bool firing = event.fieldInteger("firing") > 0;
+        const bool firing = field::firing(event) > 0;
         auto moving = travelling(event, firing ? Glyph::AlertFiring : Glyph::AlertResolved, LinkLayer::Alert);
-        moving.label = firing ? sanitizeText(glyphField(event, "alertname")) : GlyphText::tr("resolved");
+        moving.label = firing ? sanitizeText(QString::fromStdString(field::alertName(event))) : GlyphText::tr("resolved");
         return moving;
     }
     if (event.kind == kind::notificationSend) {
-        const bool firing = event.fieldText("status") != "resolved";
+        const bool firing = !field::isResolved(event);
         auto moving = travelling(event, firing ? Glyph::NotificationFiring : Glyph::NotificationResolved, LinkLayer::Notification);
         moving.label = firing ? GlyphText::tr("notification") : GlyphText::tr("resolved");
         return moving;

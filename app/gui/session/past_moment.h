@@ -3,7 +3,7 @@
 // The data that the panes show when the user views the past.
 
 #include "exercise/snapshot.h"
-#include "explain/delivery_tracker.h"
+#include "tracking/delivery_tracker.h"
 
 #include <QByteArray>
 #include <QString>
@@ -25,7 +25,7 @@ public:
 
     Time at() const { return m_snapshot->now; }
     const lab::SnapshotPtr& snapshot() const { return m_snapshot; }
-    const explain::DeliveryTracker& deliveries() const { return m_deliveries; }
+    const tracking::DeliveryTracker& deliveries() const { return m_deliveries; }
     /// Returns the node's latest response to GET `target` at this moment, or std::nullopt if none was recorded. Ignores
     /// the query string.
     std::optional<QByteArray> response(const QString& node, const QByteArray& target) const;
@@ -33,7 +33,7 @@ public:
 private:
     const ViewHistory& m_history;
     lab::SnapshotPtr m_snapshot;
-    explain::DeliveryTracker m_deliveries;
+    tracking::DeliveryTracker m_deliveries;
 };
 
 /// The past lab state that a view shows. nullptr means that the view shows the live state.

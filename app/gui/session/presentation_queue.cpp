@@ -2,6 +2,7 @@
 
 #include "gui/session/event_text.h"
 #include "host/vocabulary.h"
+#include "tracking/event_fields.h"
 
 #include <algorithm>
 #include <array>
@@ -27,7 +28,7 @@ bool isScrapeOfServer(const Event& event, const lab::Snapshot& snapshot)
     const auto step = std::size_t(snapshot.guide.currentStep);
     if (event.kind != kind::scrapeOk)
         return false;
-    const auto target = std::ranges::find(snapshot.nodes, event.fieldText("to"), &lab::NodeView::name);
+    const auto target = std::ranges::find(snapshot.nodes, field::to(event), &lab::NodeView::name);
     if (target != snapshot.nodes.end() && target->kind == lab::NodeKind::Prometheus)
         return step >= steps.size() || !steps[step].topologyOptions.samples;
     // An application is represented by a target or a receiver.

@@ -5,6 +5,7 @@
 #include "gui/session/event_text.h"
 #include "host/vocabulary.h"
 #include "lab/words/story_block.h"
+#include "tracking/event_fields.h"
 
 #include <map>
 
@@ -46,19 +47,11 @@ const std::map<lab::StoryBlock::Kind, MarkStyle>& markStyles()
 
 RunMark::Icon runMarkIcon(const Event& event, const MarkStyle& style)
 {
-    if (style.kind == MarkKind::Notification && event.fieldText("status") == "resolved")
+    if (style.kind == MarkKind::Notification && field::isResolved(event))
         return Glyph::NotificationResolved;
     if (style.kind == MarkKind::Decision && event.reason != reason::deduplicated)
         return Symbol::Cross;
     return style.icon;
-}
-
-QString comparisonKeyOf(const Event& event)
-{
-    auto out = event.node + '\n' + event.kind + '\n' + event.reason;
-    for (const char* field : {"group", "receiver", "integration", "id", "state"})
-        out += '\n' + event.fieldText(field);
-    return event.text.empty() ? QString() : QString::fromStdString(out);
 }
 
 } // namespace
@@ -80,9 +73,7 @@ std::optional<RunMark> runMarkOf(const Event& event)
         .at = event.at,
         .icon = runMarkIcon(event, found->second),
         .colorName = QString::fromLatin1(found->second.colorName),
-        .text = sanitizeLine(eventWithNode(event)),
-        .comparisonKey = comparisonKeyOf(event),
-        .isResolved = event.fieldText("status") == "resolved"};
+        .text = sanitizeLine(eventWithNode(event))};
 }
 
 void drawRunMark(QPainter& painter, const QPointF& at, qreal size, const RunMark& mark)

@@ -26,10 +26,6 @@ struct RunMark {
     Icon icon;
     QString colorName; ///< Name of the semantic Theme colour in which a Symbol icon is drawn.
     QString text; ///< A one-line description of the marked event. For Kind::Step, holds the exercise step's ID instead.
-    /// A language-independent key that replaces `text` when two runs are compared. It is set only if `text` was stored
-    /// in the event, because a recorded event may use older wording.
-    QString comparisonKey{};
-    bool isResolved = false; ///< True for a resolved notification.
 };
 
 /// Returns the marker that represents `event` on the timeline. Most events have no marker and give std::nullopt.

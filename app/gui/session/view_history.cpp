@@ -2,6 +2,7 @@
 
 #include "gui/session/event_text.h"
 #include "host/vocabulary.h"
+#include "tracking/event_fields.h"
 
 #include <algorithm>
 #include <cmath>
@@ -89,7 +90,7 @@ void ViewHistory::recordEventTimes(const std::vector<Event>& events)
             continue;
         const bool isSiteFault = event.kind == kind::fault && event.field("place");
         auto& eventTimes = m_eventTimes[isSiteFault ? std::string()
-                : event.kind == kind::linkChanged   ? linkName(event.fieldText("from"), event.fieldText("to"))
+                : event.kind == kind::linkChanged   ? linkName(field::from(event), field::to(event))
                                                     : event.node];
         eventTimes.push_back(event.at);
         if (eventTimes.size() > eventTimesMax)

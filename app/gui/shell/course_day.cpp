@@ -1,6 +1,6 @@
 #include "gui/shell/course_day.h"
 
-#include "common/output_file.h"
+#include "common/output/output_file.h"
 #include "gui/kit/platform/files.h"
 #include "gui/kit/widgets/message.h"
 #include "gui/kit/widgets/text/display_text.h"

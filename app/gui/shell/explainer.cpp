@@ -41,6 +41,7 @@ StoryPage* Explainer::page()
         if (m_pages.currentWidget() != m_page)
             show();
     });
+    connect(m_page, &StoryPage::filesRead, this, &Explainer::logsRead);
     connectReplay(m_page);
     return m_page;
 }

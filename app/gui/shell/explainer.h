@@ -25,6 +25,9 @@ public:
     void connectReplay(StoryPage* page); ///< Makes the replay buttons of `page` open a cluster.
     StoryPage* page(); ///< Returns the page that explains log files. Creates it on first use.
 
+Q_SIGNALS:
+    void logsRead(const QStringList& paths);
+
 private:
     void show();
 

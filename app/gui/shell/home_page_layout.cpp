@@ -6,6 +6,7 @@
 #include "gui/kit/theme/shapes.h"
 #include "gui/kit/widgets/controls/combo_box.h"
 #include "gui/kit/widgets/score_bar.h"
+#include "gui/kit/widgets/widget_factories.h"
 #include "gui/kit/widgets/wrap_label.h"
 #include "gui/learn/course/course_filter.h"
 #include "gui/learn/course/course_list.h"
@@ -235,11 +236,10 @@ QFrame* HomePage::makeStatusBar()
     status->setObjectName(QStringLiteral("statusBar"));
     auto* row = new QHBoxLayout(status);
     row->setContentsMargins(16, 5, 16, 5);
-    auto* statusLabel = new WrapLabel(status);
-    statusLabel->setText(hasCapability(Capability::Sockets)
+    auto* statusLabel = makePlainLabel(hasCapability(Capability::Sockets)
             ? tr("The nodes run inside this window, on 127.0.0.0/8 only")
-            : tr("The nodes run inside this page and reach nothing outside it"));
-    statusLabel->setProperty("role", "muted");
+            : tr("The nodes run inside this page and reach nothing outside it"),
+        "muted", status);
     auto* version = new QLabel(tr("HA Lab %1").arg(QStringLiteral(HALAB_VERSION)), status);
     version->setProperty("role", "muted");
     row->addWidget(statusLabel, 1);

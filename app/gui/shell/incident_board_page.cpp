@@ -5,6 +5,7 @@
 #include "gui/kit/theme/theme.h"
 #include "gui/kit/widgets/widget_factories.h"
 #include "gui/learn/course/incident_board_view.h"
+#include "gui/shell/incident_controls.h"
 
 #include <QHBoxLayout>
 #include <QKeyEvent>
@@ -45,6 +46,9 @@ IncidentBoardPage::IncidentBoardPage(QWidget* parent)
     connect(back, &QToolButton::clicked, this, &IncidentBoardPage::backRequested);
     connect(theme, &QToolButton::clicked, this, &IncidentBoardPage::themeToggleRequested);
     connect(m_nextButton, &QPushButton::clicked, this, [this] { Q_EMIT incidentRequested(m_lab.id, 0); });
+    connect(m_board->addButton("boardNumber", tr("By its number…")), &QPushButton::clicked, this, [this] {
+        askForIncidentNumber(this, [this](std::uint64_t number) { Q_EMIT incidentRequested(m_lab.id, number); });
+    });
     connect(m_board, &IncidentBoardView::tileChosen, this, [this](const std::string& cause) {
         Q_EMIT incidentRequested(m_lab.id, drawIncidentNumber(m_lab.folder.toStdString(), cause));
     });

@@ -13,7 +13,7 @@ namespace halab::app {
 
 class IncidentBoardView;
 
-/// The first page of a lab with incidents: its board, as an overlay of the start page.
+/// The first page of a lab with incidents: its board.
 class IncidentBoardPage : public QWidget {
     Q_OBJECT
 

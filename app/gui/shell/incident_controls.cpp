@@ -33,7 +33,8 @@ IncidentControls::IncidentControls(LabController& controller, LabPage& page)
     setFocusPolicy(Qt::StrongFocus);
     auto* menu = new QMenu(this);
     menu->addAction(tr("A new one"), this, [this] { openIncident(0); });
-    menu->addAction(tr("By its number…"), this, &IncidentControls::askForNumber);
+    menu->addAction(tr("By its number…"), this,
+        [this] { askForIncidentNumber(this, [this](std::uint64_t number) { openIncident(number); }); });
     menu->addAction(tr("From the board"), this, [this] {
         showBoard();
         m_page.panes()->showPage(QStringLiteral("picture"));
@@ -91,20 +92,6 @@ void IncidentControls::showBoard()
     m_page.panes()->setCover(m_board);
 }
 
-void IncidentControls::askForNumber()
-{
-    auto* dialog = new QInputDialog(window());
-    dialog->setAttribute(Qt::WA_DeleteOnClose);
-    dialog->setWindowTitle(tr("Another incident"));
-    dialog->setLabelText(tr("Number of the incident"));
-    dialog->setIntRange(1, std::numeric_limits<int>::max());
-    dialog->setInputMode(QInputDialog::IntInput);
-    dialog->setOkButtonText(tr("Open"));
-    dialog->setCancelButtonText(tr("Cancel"));
-    connect(dialog, &QInputDialog::intValueSelected, this, [this](int number) { openIncident(std::uint64_t(number)); });
-    dialog->open();
-}
-
 void IncidentControls::openIncident(std::uint64_t number)
 {
     auto options = m_controller.options();
@@ -112,6 +99,21 @@ void IncidentControls::openIncident(std::uint64_t number)
     options.seed = number;
     assignIncident(options, m_labId, m_number);
     Q_EMIT openRequested(options);
+}
+
+void askForIncidentNumber(QWidget* parent, const std::function<void(std::uint64_t)>& open)
+{
+    auto* dialog = new QInputDialog(parent->window());
+    dialog->setAttribute(Qt::WA_DeleteOnClose);
+    dialog->setWindowTitle(IncidentControls::tr("Another incident"));
+    dialog->setLabelText(IncidentControls::tr("Number of the incident"));
+    dialog->setIntRange(1, std::numeric_limits<int>::max());
+    dialog->setInputMode(QInputDialog::IntInput);
+    dialog->setOkButtonText(IncidentControls::tr("Open"));
+    dialog->setCancelButtonText(IncidentControls::tr("Cancel"));
+    QObject::connect(
+        dialog, &QInputDialog::intValueSelected, parent, [open](int number) { open(std::uint64_t(number)); });
+    dialog->open();
 }
 
 } // namespace halab::app

@@ -8,6 +8,8 @@
 
 #include <QToolButton>
 
+#include <functional>
+
 namespace halab::app {
 
 class IncidentBoardView;
@@ -30,7 +32,6 @@ Q_SIGNALS:
     void ended();
 
 private:
-    void askForNumber();
     /// Shows the board instead of the panes beside the guide.
     void showBoard();
     /// Opens this incident, or a newly drawn one for 0.
@@ -44,5 +45,8 @@ private:
     std::uint64_t m_number = 0;
     bool m_hasEnded = false;
 };
+
+/// Asks for the number of an incident, and calls `open` with it unless the student cancels.
+void askForIncidentNumber(QWidget* parent, const std::function<void(std::uint64_t)>& open);
 
 } // namespace halab::app

@@ -238,7 +238,8 @@ void LabHeader::fillMoreMenu()
     if (m_details->isChecked())
         menu->addActions(m_layerActions);
     menu->addSeparator();
-    menu->addAction(sanitizeLabel(m_positionLabel->text()))->setEnabled(false);
+    const auto position = menu->fontMetrics().elidedText(m_positionLabel->text(), Qt::ElideRight, width() / 2);
+    menu->addAction(sanitizeLabel(position))->setEnabled(false);
     menu->addActions({m_worlds->menu()->menuAction()});
     menu->addSeparator();
     menu->addActions(m_windowMenu->actions());

@@ -4,6 +4,7 @@
 #include "gui/inspector/configuration/configuration_page.h"
 #include "gui/inspector/panel/inspector_panel.h"
 #include "gui/inspector/query/query_page.h"
+#include "gui/kit/platform/capabilities.h"
 #include "gui/kit/platform/storage.h"
 #include "gui/kit/theme/theme.h"
 #include "gui/kit/widgets/message.h"
@@ -41,7 +42,6 @@
 #include "gui/workspace/panes/rewind_controller.h"
 #include "gui/workspace/panes/step_director.h"
 #include "gui/workspace/runs/branch_controller.h"
-#include "gui/workspace/runs/runs_page.h"
 #include "gui/workspace/runs/variations.h"
 #include "gui/workspace/runs/worlds.h"
 #include "lab/pilot/rehearsal.h"
@@ -69,6 +69,10 @@ bool loadDetailsSetting() { return QSettings().value(detailsKey, false).toBool()
 LabPage::LabPage(LabController& controller, QWidget* parent)
     : QWidget(parent)
     , m_controller(controller)
+    , m_progressRecorder([this](const std::string& text) {
+        if (hasCapability(Capability::Folders)) // a browser has StorageStrip
+            m_message->showMessage(sanitizeText(text));
+    })
     , m_hasDetails(loadDetailsSetting())
     , m_left(new QStackedWidget(this))
     , m_guide(new GuidePanel(m_left))
@@ -89,12 +93,6 @@ LabPage::LabPage(LabController& controller, QWidget* parent)
 {
     m_left->addWidget(m_guide);
     m_left->addWidget(m_cluster->sidePanel());
-    constexpr double runsHeightEm = 16;
-    bottomPane()->addPage({.id = QStringLiteral("runs"),
-        .title = tr("Runs"),
-        .page = m_branching->page(),
-        .tools = m_branching->page()->tools(),
-        .heightEm = runsHeightEm});
     m_header->setLayers(makeLayerActions(*topology()));
     m_header->setCommandBar(m_cluster->commandBar());
     m_header->setSteps(m_guide->stepBar());
@@ -173,6 +171,7 @@ void LabPage::connectLab()
     connect(&m_controller, &LabController::messagesMoved, rewind(), &RewindController::showMessages);
     connect(&m_controller, &LabController::refused, m_message, &MessageBar::showMessage);
     connect(&m_controller, &LabController::notice, m_message, &MessageBar::showMessage);
+    connect(&m_controller, &LabController::restarting, this, &LabPage::resetRunState);
     connect(&m_controller, &LabController::failed, this, &LabPage::showFailure);
     connect(&m_controller, &LabController::replayProgress, this,
         [this](double progress) { m_status->showMessage(tr("replaying the run: %1 %").arg(qRound(progress * 100))); });
@@ -185,12 +184,7 @@ void LabPage::connectGuide()
         if (!inspector()->node().isEmpty())
             bottomPane()->showPage(QStringLiteral("node"));
     });
-    connect(m_guide, &GuidePanel::forkRequested, this, [this](int index) {
-        if (!hasDetails() || (m_snapshot && m_snapshot->guide.incident))
-            m_variations->playFork(index);
-        else if (m_snapshot)
-            m_branching->tryFork(index, m_snapshot->guide);
-    });
+    connect(m_guide, &GuidePanel::forkRequested, m_variations, &Variations::playFork);
     connect(m_variations, &Variations::outcomeShown, m_announcer, &Announcer::announce);
     connect(m_variations, &Variations::failed, m_message, &MessageBar::showMessage);
     connect(m_guide, &GuidePanel::stepShown, &m_controller, &LabController::onStepShown);
@@ -228,7 +222,6 @@ void LabPage::connectParts()
     connectEditing();
     connect(m_branching, &BranchController::restarting, this, &LabPage::resetRunState);
     connect(m_branching, &BranchController::branchRejected, m_message, &MessageBar::showMessage);
-    connect(m_branching, &BranchController::comparisonReady, this, [this] { showPage(QStringLiteral("runs")); });
     connect(m_branching, &BranchController::simulatedWorldRequested, m_header->worlds(), &Worlds::confirmToggle);
     connect(m_header->worlds(), &Worlds::switchRequested, this, &LabPage::changeWorld);
     connect(m_header, &LabHeader::backRequested, this, &LabPage::backRequested);
@@ -251,7 +244,8 @@ void LabPage::connectParts()
         m_cluster, &ClusterTools::renamed, this, [this](const QString& title) { m_header->title()->setText(title); });
     connect(m_cluster->commandBar(), &DesignCommandBar::exportRequested, this, &LabPage::exportRequested);
     connect(m_message, &MessageBar::messageShown, m_announcer, &Announcer::announce);
-    connect(m_failure, &FailurePage::retryRequested, this, &LabPage::restart);
+    connect(m_failure, &FailurePage::retryRequested, this,
+        [this] { m_cluster->isCluster() && m_cluster->hasUnsavedWork() ? confirmRestart() : restart(); });
     connect(m_failure, &FailurePage::homeRequested, this, &LabPage::backRequested);
 }
 
@@ -432,7 +426,7 @@ void LabPage::changeWorld(const std::string& runtime)
     options.runtime = runtime;
     options.resume = {};
     if (m_cluster->isCluster())
-        return restartCluster(options);
+        return m_cluster->hasUnsavedWork() ? Q_EMIT clusterRuntimeRequested(runtime) : restartCluster(options);
     if (m_snapshot)
         options.resume = lab::captureSavedRun(m_snapshot->guide, m_snapshot->timing, m_snapshot->seed);
     m_controller.open(options);
@@ -447,7 +441,6 @@ void LabPage::showSnapshot(const lab::SnapshotPtr& snapshot)
     m_snapshot = snapshot;
     if (hasOpenIncident() != hadOpenIncident)
         updateLayout();
-    m_branching->updateRunEnd(snapshot);
     rewind()->showSnapshot(snapshot);
     m_header->showSnapshot(*snapshot);
     if (m_cluster->isCluster()) {
@@ -465,8 +458,8 @@ void LabPage::showSnapshot(const lab::SnapshotPtr& snapshot)
 
 void LabPage::saveProgress(const lab::Snapshot& snapshot)
 {
-    const bool isOwnWork = !share::isFromLink(m_controller.options()) && !m_isPresented &&
-        !m_branching->runs().at(m_branching->runs().current()).isPlayback;
+    const bool isOwnWork =
+        !share::isFromLink(m_controller.options()) && !m_isPresented && !m_branching->continuesRecording();
     if (isOwnWork && m_progressRecorder.record(m_lab.id, snapshot, m_hasStartedOver) && snapshot.guide.score > 0)
         requestPersistentStorage();
 }

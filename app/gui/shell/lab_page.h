@@ -89,7 +89,6 @@ public:
     NodeCommands* nodeCommands() const { return m_nodeCommands; }
     LabHeader* header() const { return m_header; }
     Announcer* announcer() const { return m_announcer; } ///< Returns the object that makes screen reader announcements.
-    /// Returns the controller for the runs that branch off from the current run.
     BranchController* branching() const { return m_branching; }
     /// Returns the object that plays variations of the run. A slider or a “What if” in the guide starts a variation.
     Variations* variations() const { return m_variations; }
@@ -102,6 +101,8 @@ Q_SIGNALS:
     /// Emitted when the page switches between showing an exercise and showing a user's own cluster.
     void modeChanged();
     void incidentEnded();
+    /// Asks to start the cluster again in `runtime`, with its unsaved changes.
+    void clusterRuntimeRequested(const std::string& runtime);
 
 protected:
     bool focusNextPrevChild(bool next) override;

@@ -147,6 +147,7 @@ void MainWindow::closeEvent(QCloseEvent* event)
         event->ignore();
         return m_teaching->closeClass([this] { close(); });
     }
+    m_teaching->closeClass([] {});
     m_teaching->endPresentation();
     saveWindowGeometry(*this);
     QMainWindow::closeEvent(event);

@@ -1,5 +1,6 @@
 #include "gui/shell/presentation_launcher.h"
 
+#include "common/data_folder.h"
 #include "gui/kit/widgets/message.h"
 #include "gui/learn/course/lab_list.h"
 #include "gui/learn/guide/guide_panel.h"
@@ -24,9 +25,29 @@
 #include <QFileInfo>
 
 #include <algorithm>
+#include <string>
 #include <utility>
+#include <vector>
 
 namespace halab::app {
+
+namespace {
+
+std::optional<Talk> planTalkOf(const TalkPosition& position)
+{
+    const auto timing = position.timing.toStdString();
+    if (!position.trackId.isEmpty())
+        return planTrackTalk(labsFolder(), position.trackId.toStdString(), timing);
+    std::vector<std::string> folders;
+    for (const auto& folder : position.labFolders)
+        folders.push_back(folder.toStdString());
+    const auto talk = planTalkOfLabs(folders, timing);
+    if (!talk)
+        return std::nullopt;
+    return folders.size() == 1 ? planLabTalk(folders.front(), timing) : *talk;
+}
+
+} // namespace
 
 PresentationLauncher::PresentationLauncher(
     LabController& controller, WindowPages& pages, LabOpener& labs, QObject* parent)
@@ -51,6 +72,7 @@ void PresentationLauncher::end()
     delete std::exchange(m_stage, nullptr);
     m_talk.reset();
     m_talkLabFolder.clear();
+    m_resumedPosition.reset();
     m_interruptedFrames.clear();
 }
 
@@ -102,13 +124,59 @@ void PresentationLauncher::presentTrack(const QString& trackId, const QString& f
     present(*talk);
 }
 
-void PresentationLauncher::present(const Talk& talk)
+void PresentationLauncher::present(const Talk& talk) { startTalk(talk, std::nullopt); }
+
+void PresentationLauncher::resume(const QCborMap& position)
+{
+    if (position.isEmpty())
+        return;
+    const auto parsed = TalkPosition::fromCbor(position);
+    if (const auto talk = planTalkOf(parsed))
+        return startTalk(*talk, parsed);
+    showMessageBox(m_stage ? m_stage->teachersWindow() : m_pages.window(),
+        tr("The talk cannot be continued, because its labs are missing."));
+}
+
+void PresentationLauncher::updatePosition()
+{
+    if (!m_stage)
+        return;
+    const auto& presenter = m_stage->presenter();
+    if (presenter.isOver() || (!m_talk && m_pages.lab()->cluster()->isCluster()))
+        return setPosition({});
+    const auto place = m_talk ? m_talk->place() : TalkPlace();
+    if (!place || (place->card == TalkPlace::demo && !presenter.isAtScriptedScene()))
+        return;
+    const auto& options = m_controller.options();
+    const Talk openLab{.title = {}, .parts = {{.title = {}, .labFolder = options.labFolder}}, .timing = options.timing};
+    const auto& talk = m_talk ? m_talk->talk() : openLab;
+    TalkPosition position{.trackId = QString::fromStdString(talk.trackId),
+        .timing = QString::fromStdString(talk.timing),
+        .place = *place,
+        .scene = presenter.shown()->scene,
+        .votes = presenter.revealedVotes()};
+    for (const auto& part : talk.parts)
+        if (talk.trackId.empty() && !part.labFolder.empty())
+            position.labFolders << QFileInfo(QString::fromStdString(part.labFolder)).absoluteFilePath();
+    setPosition(position.toCbor());
+}
+
+void PresentationLauncher::setPosition(const QCborMap& position)
+{
+    if (std::exchange(m_position, position) != position)
+        Q_EMIT positionChanged();
+}
+
+void PresentationLauncher::startTalk(const Talk& talk, const std::optional<TalkPosition>& position)
 {
     end();
+    setPosition(position ? position->toCbor() : QCborMap());
+    if (position && position->place.card == TalkPlace::demo)
+        m_resumedPosition = position;
     Q_EMIT talkBegun();
     m_talk = std::make_unique<TalkNavigator>(talk);
     connect(m_talk.get(), &TalkNavigator::labRequested, this, &PresentationLauncher::openTalkLab);
-    m_talk->continueAfter({});
+    m_talk->start(position ? std::optional(position->place) : std::nullopt);
     if (m_talk && !m_talk->labPart()) // it has only cards
         openStage();
 }
@@ -130,13 +198,17 @@ void PresentationLauncher::onDemoOpening(const QString& folder)
     if (!m_stage)
         openStage();
     m_stage->presenter().leaveLab();
+    if (const auto position = std::exchange(m_resumedPosition, std::nullopt))
+        m_stage->presenter().resumeAt(*position);
 }
 
 /// Ends the talk when its lab is closed or replaced, for example by a browser's Back button.
 void PresentationLauncher::onNavigated()
 {
-    if (!m_controller.isOpen() || (m_talk && m_controller.options().labFolder != m_talkLabFolder.toStdString()))
+    if (!m_controller.isOpen() || (m_talk && m_controller.options().labFolder != m_talkLabFolder.toStdString())) {
         end();
+        setPosition({});
+    }
 }
 
 void PresentationLauncher::openStage()
@@ -157,6 +229,7 @@ void PresentationLauncher::openStage()
         if (const auto* frame = presenter->shown(); frame && frame->scene.step >= 0 && !presenter->talkPage())
             page->guide()->reviewStep(frame->scene.step);
     });
+    connect(presenter, &Presenter::sceneChanged, this, &PresentationLauncher::updatePosition);
     connect(m_stage, &PresentationWindows::stepRequested, page, &LabPage::startAt);
     connect(m_stage, &PresentationWindows::themeToggleRequested, this, toggleTheme);
     connect(m_stage, &PresentationWindows::ended, this, [this] {
@@ -166,9 +239,12 @@ void PresentationLauncher::openStage()
         std::exchange(m_stage, nullptr)->deleteLater();
         if (m_talk && m_talk->isAtEnd())
             m_talk.reset();
+        if (!m_talk || !m_talk->hasPages()) // only a talk of several parts is still under way
+            setPosition({});
         m_pages.window()->activateWindow();
         Q_EMIT endedByUser();
     });
+    updatePosition();
     Q_EMIT started();
 }
 

@@ -7,7 +7,7 @@
 #include "common/command_line.h"
 #include "common/data_folder.h"
 #include "common/lab_names.h"
-#include "common/lab_opening.h"
+#include "common/labs/lab_opening.h"
 #include "common/language.h"
 #include "common/link_file.h"
 #include "common/talk/talk.h"

@@ -17,7 +17,7 @@
 #include "gui/shell/opening/lab_opener.h"
 #include "gui/shell/presentation_launcher.h"
 #include "gui/shell/window_pages.h"
-#include "gui/teach/classroom/class_backup.h"
+#include "gui/teach/classroom/class_draft.h"
 #include "gui/teach/classroom/class_host.h"
 #include "gui/teach/classroom/class_lab_package.h"
 #include "gui/teach/classroom/class_page.h"
@@ -38,7 +38,6 @@
 #include <QDateTime>
 #include <QGuiApplication>
 #include <QMenu>
-#include <QSettings>
 
 #include <algorithm>
 #include <utility>
@@ -46,10 +45,6 @@
 namespace halab::app {
 
 namespace {
-
-// Returns the settings key "teaching/<name>". These settings hold the class's address and the folders of unlisted labs.
-// Both are needed to resume an interrupted class, and ClassBackup does not store them.
-QString classSettingsKey(const char* name) { return QStringLiteral("teaching/") + QLatin1String(name); }
 
 LabInfo labInFolder(const LabList& list, const QString& folder)
 {
@@ -74,6 +69,7 @@ Teaching::Teaching(LabController& controller, WindowPages& pages, LabOpener& lab
         if (m_returnsToClass && m_classHost->isOpen() && m_controller.isOpen()) // otherwise the lab shows its error
             showClass();
     });
+    connect(m_presentations, &PresentationLauncher::positionChanged, this, &Teaching::storeTalkPosition);
     connect(m_studentSession, &StudentSession::openTaskRequested, this, &Teaching::openTask);
     connect(m_studentSession, &StudentSession::ended, this, [this](const QString& reason) {
         showMessageBox(m_pages.window(), tr("You are no longer in the class: %1").arg(reason));
@@ -99,18 +95,31 @@ QList<QWidget*> Teaching::makeStrips(QWidget* parent)
         [this] { showJoinDialog(m_studentSession->savedSeat().address, {}); });
     m_teacherStrip = new TeacherStrip(parent);
     connect(m_teacherStrip, &TeacherStrip::showClassRequested, this,
-        [this] { m_classHost && m_classHost->isOpen() ? showClass() : askForAddress(ClassBackup::loadInterrupted()); });
-    connect(m_teacherStrip, &TeacherStrip::discardRequested, this, [this] {
-        askConfirmation(m_pages.window(), tr("Discard the interrupted class?"),
-            tr("This deletes its seats and results."), tr("Discard the class"), [this] {
-                if (ClassBackup::loadInterrupted()) // otherwise another window has resumed it
-                    ClassBackup::remove();
-                updateTeacherStrip();
-            });
-    });
+        [this] { m_classHost && m_classHost->isOpen() ? showClass() : askForAddress(InterruptedClass::find()); });
+    connect(m_teacherStrip, &TeacherStrip::discardRequested, this, &Teaching::discardInterruptedClass);
     connect(&m_pages, &WindowPages::currentChanged, m_teacherStrip, [this] { updateTeacherStrip(); });
     updateTeacherStrip();
     return {studentStrip, m_teacherStrip};
+}
+
+void Teaching::discardInterruptedClass()
+{
+    const auto interrupted = InterruptedClass::find();
+    if (!interrupted) // another window has continued it
+        return updateTeacherStrip();
+    askConfirmation(m_pages.window(), tr("Discard the class of %1?").arg(interrupted->timeText()),
+        tr("This deletes its seats and results.") + u' ' + interrupted->countsText(), tr("Discard the class"),
+        [this, draft = interrupted->draft] {
+            if (draft->claim())
+                draft->remove();
+            updateTeacherStrip();
+        });
+}
+
+void Teaching::storeTalkPosition()
+{
+    if (m_classHost)
+        m_classHost->setTalkPosition(m_presentations->position());
 }
 
 void Teaching::updateTeacherStrip()
@@ -121,7 +130,7 @@ void Teaching::updateTeacherStrip()
     if (isOpen && m_pages.currentWidget() != m_page)
         return m_teacherStrip->showOpen(m_page->status());
     const bool isAtHome = m_pages.currentWidget() == m_pages.home() && hasCapability(Capability::Sockets);
-    if (const auto interrupted = isAtHome ? ClassBackup::loadInterrupted() : std::nullopt)
+    if (const auto interrupted = isAtHome ? InterruptedClass::find() : std::nullopt)
         return m_teacherStrip->showInterrupted(*interrupted);
     m_teacherStrip->hide();
 }
@@ -165,14 +174,12 @@ void Teaching::openClass()
 {
     if (m_classHost && m_classHost->isOpen())
         return showClass();
-    const auto interrupted = ClassBackup::loadInterrupted();
+    const auto interrupted = InterruptedClass::find();
     if (!interrupted)
         return askForAddress({});
-    const auto at =
-        QDateTime::fromMSecsSinceEpoch(unixMilliseconds(interrupted->savedAt)).toString(QStringLiteral("HH:mm"));
-    askToChoose(dialogParent(), tr("Continue the class of %1?").arg(at),
-        tr("HA Lab ended while this class was open. Its seats, points and results are still there. Students: %1")
-            .arg(interrupted->seats.size()),
+    askToChoose(dialogParent(), tr("Continue the class of %1?").arg(interrupted->timeText()),
+        tr("HA Lab ended while this class was open. Its results are kept, even if you open a new class.") + u' ' +
+            interrupted->countsText(),
         {{QStringLiteral("yes"), tr("Continue the class"), [this, interrupted] { askForAddress(interrupted); }},
             {QStringLiteral("newClass"), tr("Open a new class"), [this] { askForAddress({}); }}},
         tr("Cancel"));
@@ -192,7 +199,7 @@ LabInfo Teaching::firstExercise() const
 QList<LabInfo> Teaching::exercises() const
 {
     auto labs = m_labs.labs();
-    auto folders = QSettings().value(classSettingsKey("folders")).toStringList();
+    auto folders = m_labFolders;
     if (m_labs.isLabOpen() && !m_pages.lab()->cluster()->isCluster())
         folders.prepend(QString::fromStdString(m_controller.options().labFolder));
     for (const auto& folder : std::as_const(folders))
@@ -218,65 +225,45 @@ void Teaching::prepareTask(
         .isTeachersOwnLab = !lab.isInCourse() && lab.origin != LabInfo::Origin::Practice,
         .incident = options.seed};
     const auto proceed = [this, lab, task, then](const std::string& bundle) {
-        auto folders = QSettings().value(classSettingsKey("folders")).toStringList();
-        if (lab.origin == LabInfo::Origin::Unlisted && !folders.contains(lab.folder))
-            QSettings().setValue(classSettingsKey("folders"), folders << lab.folder);
+        if (lab.origin == LabInfo::Origin::Unlisted && !m_labFolders.contains(lab.folder))
+            m_labFolders << lab.folder;
         then(task, bundle);
         refreshLabs();
     };
     const auto bundle = packLabForClass(lab.folder);
     if (bundle.problem.isEmpty() || !task.isTeachersOwnLab)
-        return proceed(bundle.problem.isEmpty() ? bundle.bytes : std::string());
-    QList<DialogChoice> choices{
-        {QStringLiteral("withoutSending"), tr("Open without sending"), [proceed] { proceed({}); }}};
-    if (!bundle.bytes.empty())
-        choices.append(
-            {QStringLiteral("sendAnyway"), tr("Send it anyway"), [proceed, bundle] { proceed(bundle.bytes); }});
-    askToChoose(dialogParent(),
-        (bundle.bytes.empty() ? tr("“%1” cannot be sent to the students") : tr("Send “%1” to the students?"))
-            .arg(lab.title),
+        return proceed(bundle.bytes);
+    askToChoose(dialogParent(), tr("“%1” cannot be sent to the students").arg(lab.title),
         bundle.problem + QStringLiteral("\n\n") +
             tr("If it is not sent, only students who have its folder can open it."),
-        choices, tr("Cancel"));
+        {{QStringLiteral("withoutSending"), tr("Open without sending"), [proceed] { proceed({}); }}}, tr("Cancel"));
 }
 
-void Teaching::askForAddress(const std::optional<classroom::SavedClass>& interrupted)
+void Teaching::askForAddress(const std::optional<InterruptedClass>& interrupted)
 {
-    if (!ClassBackup::loadInterrupted())
-        QSettings().remove(classSettingsKey(""));
+    m_labFolders = interrupted ? interrupted->context.labFolders : QStringList();
     const bool isExercise = m_pages.isInLab() && !m_pages.lab()->cluster()->isCluster();
     auto lab = firstExercise();
     auto timing = isExercise ? QString::fromStdString(m_controller.options().timing) : m_pages.home()->timing();
     auto incident = isExercise ? openIncidentOf(lab) : 0;
     const auto labs = exercises();
     if (const auto known = interrupted
-            ? std::ranges::find(labs, QString::fromStdString(interrupted->task.labId()), &LabInfo::id)
+            ? std::ranges::find(labs, QString::fromStdString(interrupted->saved.task.labId()), &LabInfo::id)
             : labs.end();
         known != labs.end() && known->isExercise()) {
         lab = *known;
-        timing = QString::fromStdString(interrupted->task.timing);
-        incident = interrupted->task.incident;
+        timing = QString::fromStdString(interrupted->saved.task.timing);
+        incident = interrupted->saved.task.incident;
     }
     prepareTask(
         lab, timing, incident, [this, lab, interrupted](const classroom::ClassTask& task, const std::string& bundle) {
             auto* dialog = new OpenClassDialog(lab.title, externallyReachableAddresses(), dialogParent());
             dialog->setAttribute(Qt::WA_DeleteOnClose);
-            const auto ip = IpAddress::parse(QSettings().value(classSettingsKey("address")).toString().toStdString());
-            if (interrupted && ip)
-                dialog->preselect(
-                    {*ip, static_cast<std::uint16_t>(QSettings().value(classSettingsKey("port")).toUInt())});
+            if (interrupted && interrupted->context.address)
+                dialog->preselect(*interrupted->context.address);
             connect(dialog, &OpenClassDialog::openRequested, this, [=, this] {
-                if (!m_classHost)
-                    makePage();
-                m_classHost->setCourse(exercises());
-                if (const auto opened = m_classHost->open(dialog->address(), task, lab.folder.toStdString(), bundle);
-                    !opened)
-                    return dialog->showError(sanitizeText(opened.error().message));
-                QSettings().setValue(
-                    classSettingsKey("address"), QString::fromStdString(m_classHost->address().ip.toString()));
-                QSettings().setValue(classSettingsKey("port"), int(m_classHost->address().port));
-                if (interrupted)
-                    m_classHost->restore(*interrupted);
+                if (const auto hosted = hostClass(dialog->address(), lab, task, bundle, interrupted); !hosted)
+                    return dialog->showError(sanitizeText(hosted.error().message));
                 dialog->accept();
                 if (!stage())
                     return showClass();
@@ -285,6 +272,27 @@ void Teaching::askForAddress(const std::optional<classroom::SavedClass>& interru
             });
             dialog->open();
         });
+}
+
+Status Teaching::hostClass(const SocketAddress& address, const LabInfo& lab, const classroom::ClassTask& task,
+    const std::string& bundle, const std::optional<InterruptedClass>& interrupted)
+{
+    if (!m_classHost)
+        makePage();
+    if (interrupted)
+        HALAB_TRY(interrupted->draft->claim());
+    m_classHost->setCourse(exercises());
+    HALAB_TRY(m_classHost->open(address, task, lab.folder.toStdString(), bundle));
+    m_classHost->setLabFolders(m_labFolders);
+    storeTalkPosition();
+    if (!interrupted)
+        return {};
+    m_classHost->restore(*interrupted);
+    // Queued, because it replaces the running presentation, whose window may own the dialog that calls this.
+    QMetaObject::invokeMethod(
+        this, [this, position = interrupted->context.talkPosition] { m_presentations->resume(position); },
+        Qt::QueuedConnection);
+    return {};
 }
 
 void Teaching::makePage()
@@ -308,6 +316,11 @@ void Teaching::makePage()
     connect(m_page, &ClassPage::editPlanRequested, m_day, &CourseDay::editPlan);
     connect(m_page, &ClassPage::saveDocumentsRequested, m_day, &CourseDay::saveClassDocuments);
     connect(m_page, &ClassPage::closeRequested, this, [this] { closeClass([this] { m_pages.goBack(); }); });
+    connect(m_classHost, &ClassHost::draftFailed, this, [this](const Error& error) {
+        showMessageBox(dialogParent(),
+            tr("HA Lab could not write a draft of the class, so save its results yourself. %1")
+                .arg(sanitizeText(error.toString())));
+    });
     connect(m_classHost, &ClassHost::changed, this, [this] {
         if (stage())
             stage()->notes().setStatus(m_page->status());
@@ -328,6 +341,7 @@ void Teaching::refreshLabs()
     if (!m_classHost || !m_classHost->isOpen())
         return;
     m_classHost->setCourse(exercises());
+    m_classHost->setLabFolders(m_labFolders);
     m_classHost->checkLabChanged();
 }
 
@@ -393,7 +407,8 @@ bool Teaching::hasUnsavedResults() const { return m_classHost && m_classHost->ha
 void Teaching::closeClass(const std::function<void()>& then)
 {
     const auto close = [this, then] {
-        m_classHost->close();
+        if (m_classHost)
+            m_classHost->close();
         then();
     };
     if (!hasUnsavedResults())

@@ -3,12 +3,14 @@
 // Coordinates the window's teaching features: presenting a lab on a projector, hosting a class, and joining one as a
 // student.
 
-#include "classroom/saved_class.h"
+#include "classroom/messages.h"
+#include "host/address.h"
 #include "lab/saved_run.h"
 
 #include <QList>
 #include <QObject>
 #include <QString>
+#include <QStringList>
 
 #include <functional>
 #include <optional>
@@ -27,6 +29,7 @@ class LabOpener;
 class PresentationLauncher;
 class PresentationWindows;
 class WindowPages;
+struct InterruptedClass;
 struct LabInfo;
 
 class Teaching : public QObject {
@@ -47,7 +50,7 @@ public:
     /// Asks the teacher for a network address and starts hosting a class on it. The class works on the open exercise,
     /// or else on the next exercise. If a class is already open, only shows that class.
     void openClass();
-    /// Closes the class and calls `then`. Asks for confirmation first if results would be lost.
+    /// Closes the class, if one is open, and calls `then`. Asks for confirmation first if results would be lost.
     void closeClass(const std::function<void()>& then);
     bool hasUnsavedResults() const;
     /// Joins a class as a student. Normally shows a dialog for the address and the student's name. There is no dialog
@@ -71,7 +74,12 @@ private:
     /// Returns the window that the teacher is looking at, which may be that of a presentation.
     QWidget* dialogParent() const;
     /// Asks for the address on which to host the class, then opens it. Resumes `interrupted` if given.
-    void askForAddress(const std::optional<classroom::SavedClass>& interrupted);
+    void askForAddress(const std::optional<InterruptedClass>& interrupted);
+    /// Opens the class at `address`. An interrupted class gets its results back, and returns to its slide.
+    Status hostClass(const SocketAddress& address, const LabInfo& lab, const classroom::ClassTask& task,
+        const std::string& bundle, const std::optional<InterruptedClass>& interrupted);
+    void discardInterruptedClass();
+    void storeTalkPosition();
     void showJoinDialog(const QString& address, const QString& name);
     /// Returns the exercise with which a new class starts. Prefers the open exercise, then the next exercise in the
     /// day's plan, then the next exercise in the course.
@@ -100,6 +108,7 @@ private:
     StudentSession* m_studentSession;
     PresentationLauncher* m_presentations;
     bool m_returnsToClass = false; ///< The presentation was started on the class page.
+    QStringList m_labFolders; ///< See ClassContext.
     ClassHost* m_classHost = nullptr;
     ClassPage* m_page = nullptr;
     TalkRoom* m_room = nullptr;

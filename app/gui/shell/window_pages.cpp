@@ -25,9 +25,10 @@ WindowPages::WindowPages(LabController& controller, QWidget* window)
 
 bool WindowPages::isInLab() const { return currentWidget() == m_lab; }
 
-void WindowPages::showPage(QWidget* page, const PageLocation& location)
+void WindowPages::showPage(QWidget* page, const PageLocation& location, const PageLocation& parent)
 {
     m_location = location;
+    m_parentLocation = parent;
     setCurrentWidget(page);
     Q_EMIT navigated();
 }
@@ -35,13 +36,15 @@ void WindowPages::showPage(QWidget* page, const PageLocation& location)
 QList<PageLocation> WindowPages::trail() const
 {
     QList<PageLocation> trail{PageLocation()};
-    if (m_location.page == PageLocation::cluster)
-        trail << PageLocation{.page = PageLocation::clusters};
+    if (m_parentLocation != PageLocation())
+        trail << m_parentLocation;
     if (m_location != PageLocation())
         trail << m_location;
     const auto overlays = isOverlayShown() ? m_backStack.mid(1) + QList{currentWidget()} : QList<QWidget*>();
     for (const auto* page : overlays)
-        trail << PageLocation{.page = PageLocation::overlay, .link = m_links.value(page)};
+        trail << PageLocation{.page = PageLocation::overlay,
+            .link = m_links.value(page),
+            .overlayClass = QLatin1String(page->metaObject()->className())};
     return trail;
 }
 

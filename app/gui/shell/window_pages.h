@@ -15,8 +15,8 @@ class HomePage;
 class LabController;
 class LabPage;
 
-/// The window's page stack. The three base pages are the start page, the lab page and the page for creating a cluster.
-/// Overlay pages, such as a drill or a recording, cover a base page. A covered lab is paused.
+/// The window's page stack. The base pages are the start page, the lab page, the page for creating a cluster and the
+/// board of incidents. Overlay pages, such as a drill or a recording, cover a base page. A covered lab is paused.
 class WindowPages : public QStackedWidget {
     Q_OBJECT
 
@@ -28,8 +28,9 @@ public:
     ClusterPage* cluster() const { return m_cluster; }
     bool isInLab() const;
 
-    /// Switches to `page` and records its `location`. `page` is the start, lab or cluster page, not an overlay.
-    void showPage(QWidget* page, const PageLocation& location);
+    /// Switches to `page` and records its `location`. `page` is no overlay. Back leads to `parent`.
+    void showPage(QWidget* page, const PageLocation& location, const PageLocation& parent = {});
+    const PageLocation& parentLocation() const { return m_parentLocation; }
     /// Returns the location of the current base page, even if an overlay covers it.
     const PageLocation& location() const { return m_location; }
     /// Returns the locations from the start page to the current page. The Back button walks them in reverse.
@@ -70,7 +71,7 @@ private:
     QList<QWidget*> m_backStack;
     /// The overlay pages that stay on the back stack when another overlay opens, instead of being replaced.
     QList<QWidget*> m_stackable;
-    PageLocation m_location;
+    PageLocation m_location, m_parentLocation;
     /// For each overlay page, the URL fragment of the share link that the page shows.
     QHash<const QWidget*, QString> m_links;
     bool m_wasPaused = false; ///< Whether the lab was already paused when an overlay covered it.

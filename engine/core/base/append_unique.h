@@ -2,8 +2,7 @@
 
 // Keeps a list of texts free of repetitions, in the order of their first appearance.
 
-#include "base/ranges.h"
-
+#include <algorithm>
 #include <string>
 #include <vector>
 
@@ -12,7 +11,7 @@ namespace halab {
 /// Appends `text` unless `texts` already contains it.
 inline void appendUnique(std::vector<std::string>& texts, const std::string& text)
 {
-    if (!containsValue(texts, text))
+    if (!std::ranges::contains(texts, text))
         texts.push_back(text);
 }
 

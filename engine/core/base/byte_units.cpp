@@ -9,7 +9,7 @@ namespace {
 
 constexpr std::string_view unitLetters = "KMGTPE";
 
-tl::unexpected<Error> unitsError(std::string_view what, std::string_view text)
+std::unexpected<Error> unitsError(std::string_view what, std::string_view text)
 {
     return fail(ErrorKind::InvalidInput, "units: " + std::string(what) + " " + std::string(text));
 }

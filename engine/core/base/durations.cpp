@@ -74,7 +74,7 @@ namespace {
         return out + "\"";
     }
 
-    tl::unexpected<Error> invalidGoDuration(std::string_view text)
+    std::unexpected<Error> invalidGoDuration(std::string_view text)
     {
         return fail(ErrorKind::InvalidInput, "time: invalid duration " + quoteForTime(text));
     }

@@ -30,4 +30,10 @@ std::string joinPath(const std::string& folder, const std::string& path)
     return path.empty() || path.starts_with('/') ? path : cleanFilePath(folder.empty() ? path : folder + "/" + path);
 }
 
+std::string cleanUrlPath(std::string_view path)
+{
+    const auto clean = cleanFilePath('/' + std::string(path));
+    return clean != "/" && path.ends_with('/') ? clean + '/' : clean;
+}
+
 } // namespace halab

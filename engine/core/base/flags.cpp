@@ -6,7 +6,7 @@
 #include "base/gotext.h"
 #include "base/ordinary_forms.h"
 #include "base/text.h"
-#include "base/word_wrap.h"
+#include "base/text_wrap.h"
 
 #include <algorithm>
 #include <charconv>
@@ -74,17 +74,6 @@ void Flags::integer(std::string name, long long& out, std::string help)
         return {};
     };
     add(std::move(name), std::move(help), set, [&out] { return std::to_string(out); });
-}
-
-void Flags::number(std::string name, double& out, std::string help)
-{
-    const auto set = [&out](std::string_view text) -> Status {
-        const auto value = goParseFloat(text);
-        HALAB_TRY(value);
-        out = *value;
-        return {};
-    };
-    add(std::move(name), std::move(help), set, [&out] { return goFormatG(out); });
 }
 
 void Flags::integer(std::string name, long long& out, long long least, long long most, std::string help)

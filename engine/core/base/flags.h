@@ -26,7 +26,6 @@ public:
     void strings(std::string name, std::vector<std::string>& out, std::string help); ///< repeatable
     void boolean(std::string name, bool& out, std::string help);
     void integer(std::string name, long long& out, std::string help);
-    void number(std::string name, double& out, std::string help);
     /// Flags of our own, with limits: anything else, also what is no number, is refused with
     /// `--speed must be from 0.1 to 50` or `--seed must be a whole number from 0 to 9`.
     void integer(std::string name, long long& out, long long least, long long most, std::string help);

@@ -1,5 +1,7 @@
 #include "base/golayout.h"
 
+#include "base/hash.h"
+
 #include <algorithm>
 #include <array>
 #include <string>
@@ -15,12 +17,11 @@ namespace {
     /// As Go's package time quotes what it cannot read: other than ASCII byte by byte.
     std::string quoted(std::string_view text)
     {
-        constexpr char digits[] = "0123456789abcdef";
         std::string out = "\"";
         for (const char c : text) {
             const auto byte = static_cast<unsigned char>(c);
             if (byte < ' ' || byte >= 0x80) {
-                ((out += "\\x") += digits[byte >> 4]) += digits[byte & 15];
+                out += "\\x" + toHex({&c, 1});
                 continue;
             }
             if (c == '"' || c == '\\')
@@ -193,13 +194,13 @@ namespace {
 
         std::string prefix() const { return "parsing time " + quoted(m_fullValue); }
 
-        tl::unexpected<Error> mismatch(std::string_view element) const
+        std::unexpected<Error> mismatch(std::string_view element) const
         {
             return fail(ErrorKind::InvalidInput,
                 prefix() + " as " + quoted(m_fullLayout) + ": cannot parse " + quoted(m_value) + " as " + quoted(element));
         }
 
-        tl::unexpected<Error> outOfRange(std::string_view what) const
+        std::unexpected<Error> outOfRange(std::string_view what) const
         {
             return fail(ErrorKind::InvalidInput, prefix() + ": " + std::string(what) + " out of range");
         }

@@ -330,4 +330,11 @@ bool isValidUtf8(std::string_view text)
     return true;
 }
 
+std::int64_t toGoInteger(double v)
+{
+    constexpr double limit = 9223372036854775808.0;
+    return v >= -limit && v < limit ? static_cast<std::int64_t>(v) : std::numeric_limits<std::int64_t>::min();
+}
+
+
 } // namespace halab

@@ -4,6 +4,7 @@
 
 #include "base/result.h"
 
+#include <cstdint>
 #include <string>
 #include <string_view>
 
@@ -32,5 +33,8 @@ bool goParseFloat(std::string_view text, double& value);
 Result<double> goParseFloat(std::string_view text);
 
 bool isValidUtf8(std::string_view text);
+
+/// Converts like Go's int64(float64) on amd64: out-of-range values become INT64_MIN.
+std::int64_t toGoInteger(double value);
 
 } // namespace halab

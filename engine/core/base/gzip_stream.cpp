@@ -2,7 +2,6 @@
 
 #include <zlib.h>
 
-#include <algorithm>
 #include <array>
 
 namespace halab {
@@ -27,70 +26,40 @@ void deflatePending(z_stream& stream, int flush, std::string& out)
     } while (stream.avail_out == 0);
 }
 
-/// Owns a zlib stream for gzip decompression.
-class GzipInflateStream {
-public:
-    GzipInflateStream() { m_isReady = inflateInit2(&m_stream, gzipStreamWindowBits) == Z_OK; }
-    ~GzipInflateStream() { inflateEnd(&m_stream); }
-    GzipInflateStream(const GzipInflateStream&) = delete;
-    GzipInflateStream& operator=(const GzipInflateStream&) = delete;
+} // namespace
 
-    bool isReady() const { return m_isReady; }
-    z_stream& stream() { return m_stream; }
+/// Decompresses gzip data one chunk at a time.
+class GzipChunkReader {
+public:
+    explicit GzipChunkReader(std::string_view compressed)
+    {
+        m_stream.next_in = asZlibInput(compressed);
+        m_stream.avail_in = static_cast<uInt>(compressed.size());
+        m_state = inflateInit2(&m_stream, gzipStreamWindowBits);
+    }
+    ~GzipChunkReader() { inflateEnd(&m_stream); }
+    GzipChunkReader(const GzipChunkReader&) = delete;
+    GzipChunkReader& operator=(const GzipChunkReader&) = delete;
+
+    bool isAtEnd() const { return m_state == Z_STREAM_END; }
+
+    /// Returns the next chunk, which is valid until the next call. Damage is reported after the data that precedes it.
+    Result<std::string_view> next()
+    {
+        if (m_state != Z_OK)
+            return fail(ErrorKind::InvalidInput,
+                m_state == Z_BUF_ERROR ? "it ends too early" : "its bytes are not what was written");
+        m_stream.next_out = reinterpret_cast<Bytef*>(m_buffer.data());
+        m_stream.avail_out = static_cast<uInt>(m_buffer.size());
+        m_state = inflate(&m_stream, Z_NO_FLUSH);
+        return std::string_view(m_buffer.data(), m_buffer.size() - m_stream.avail_out);
+    }
 
 private:
     z_stream m_stream{};
-    bool m_isReady = false;
+    int m_state = Z_OK;
+    std::string m_buffer = std::string(gzipChunkBytes, '\0');
 };
-
-/// Splits a text that arrives in chunks into lines, and enforces the size limits.
-class LineSplitter {
-public:
-    LineSplitter(const GzipLineLimits& limits, const std::function<Status(std::string_view)>& consume)
-        : m_limits(limits)
-        , m_consume(consume)
-    {
-    }
-
-    Status add(std::string_view chunk)
-    {
-        m_totalBytes += chunk.size();
-        if (m_totalBytes > m_limits.textBytesMax)
-            return fail(ErrorKind::Limit, "it holds more than " + std::to_string(m_limits.textBytesMax) + " bytes");
-        for (auto end = chunk.find('\n'); end != std::string_view::npos; end = chunk.find('\n')) {
-            m_line += chunk.substr(0, end);
-            HALAB_TRY(emitLine());
-            chunk.remove_prefix(end + 1);
-        }
-        m_line += chunk;
-        return checkLineLength();
-    }
-
-    Status end() { return m_line.empty() ? Status{} : emitLine(); }
-
-private:
-    Status checkLineLength() const
-    {
-        if (m_line.size() > m_limits.lineBytesMax)
-            return fail(
-                ErrorKind::Limit, "a line of it has more than " + std::to_string(m_limits.lineBytesMax) + " bytes");
-        return {};
-    }
-    Status emitLine()
-    {
-        HALAB_TRY(checkLineLength());
-        auto status = m_consume(m_line);
-        m_line.clear();
-        return status;
-    }
-
-    const GzipLineLimits& m_limits;
-    const std::function<Status(std::string_view)>& m_consume;
-    std::string m_line;
-    std::size_t m_totalBytes = 0;
-};
-
-} // namespace
 
 struct GzipWriter::Stream {
     z_stream zlib{};
@@ -126,32 +95,55 @@ std::string GzipWriter::snapshot(std::string_view tail) const
 
 Status forEachGzipChunk(std::string_view compressed, const std::function<Status(std::string_view chunk)>& consume)
 {
-    GzipInflateStream inflater;
-    if (!inflater.isReady())
-        return fail(ErrorKind::Internal, "gzip: cannot start");
-    auto& stream = inflater.stream();
-    stream.next_in = asZlibInput(compressed);
-    stream.avail_in = static_cast<uInt>(compressed.size());
-    std::string buffer(gzipChunkBytes, '\0');
-    for (int state = Z_OK; state != Z_STREAM_END;) {
-        stream.next_out = reinterpret_cast<Bytef*>(buffer.data());
-        stream.avail_out = static_cast<uInt>(buffer.size());
-        state = inflate(&stream, Z_NO_FLUSH);
-        // Also deliver the data that precedes any damage.
-        HALAB_TRY(consume(std::string_view(buffer.data(), buffer.size() - stream.avail_out)));
-        if (state != Z_OK && state != Z_STREAM_END)
-            return fail(ErrorKind::InvalidInput,
-                state == Z_BUF_ERROR ? "it ends too early" : "its bytes are not what was written");
-    }
+    for (GzipChunkReader chunks(compressed); !chunks.isAtEnd();)
+        HALAB_TRY(chunks.next().and_then(consume));
     return {};
+}
+
+GzipLineReader::GzipLineReader(std::string_view compressed, const GzipLineLimits& limits)
+    : m_chunks(std::make_unique<GzipChunkReader>(compressed))
+    , m_limits(limits)
+{
+}
+
+GzipLineReader::~GzipLineReader() = default;
+
+Result<std::optional<std::string_view>> GzipLineReader::next()
+{
+    m_line.clear();
+    while (true) {
+        const auto end = m_unread.find('\n');
+        m_line += m_unread.substr(0, end);
+        if (m_line.size() > m_limits.lineBytesMax)
+            return fail(
+                ErrorKind::Limit, "a line of it has more than " + std::to_string(m_limits.lineBytesMax) + " bytes");
+        if (end != std::string_view::npos) {
+            m_unread.remove_prefix(end + 1);
+            return std::optional<std::string_view>(m_line);
+        }
+        m_unread = {};
+        if (m_chunks->isAtEnd())
+            return m_line.empty() ? std::nullopt : std::optional<std::string_view>(m_line);
+        const auto chunk = m_chunks->next();
+        HALAB_TRY(chunk);
+        m_unread = *chunk;
+        m_totalBytes += chunk->size();
+        if (m_totalBytes > m_limits.textBytesMax)
+            return fail(ErrorKind::Limit, "it holds more than " + std::to_string(m_limits.textBytesMax) + " bytes");
+    }
 }
 
 Status forEachGzipLine(std::string_view compressed, const GzipLineLimits& limits,
     const std::function<Status(std::string_view line)>& consume)
 {
-    LineSplitter lines(limits, consume);
-    HALAB_TRY(forEachGzipChunk(compressed, [&](std::string_view chunk) { return lines.add(chunk); }));
-    return lines.end();
+    GzipLineReader lines(compressed, limits);
+    while (true) {
+        const auto line = lines.next();
+        HALAB_TRY(line);
+        if (!*line)
+            return {};
+        HALAB_TRY(consume(**line));
+    }
 }
 
 } // namespace halab

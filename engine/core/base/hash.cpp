@@ -1,5 +1,7 @@
 #include "base/hash.h"
 
+#include "base/ascii.h"
+
 #include <QCryptographicHash>
 #include <QMessageAuthenticationCode>
 #include <xxhash.h>
@@ -15,15 +17,6 @@ namespace {
         QCryptographicHash hash(algorithm);
         hash.addData(view);
         return hash.result().toStdString();
-    }
-
-    int hexDigit(char c)
-    {
-        if (c >= '0' && c <= '9')
-            return c - '0';
-        if (c >= 'a' && c <= 'f')
-            return c - 'a' + 10;
-        return c >= 'A' && c <= 'F' ? c - 'A' + 10 : -1;
     }
 
 } // namespace
@@ -50,31 +43,15 @@ std::string sha256Hex(std::string_view bytes) { return toHex(cryptographicHash(b
 
 std::string toHex(std::string_view bytes)
 {
-    constexpr char digits[] = "0123456789abcdef";
-    std::string out;
-    out.reserve(bytes.size() * 2);
-    for (const char c : bytes) {
-        const auto byte = static_cast<unsigned char>(c);
-        out += digits[byte >> 4];
-        out += digits[byte & 15];
-    }
-    return out;
+    return QByteArray::fromRawData(bytes.data(), qsizetype(bytes.size())).toHex().toStdString();
 }
 
 std::string fromHex(std::string_view text)
 {
-    if (text.size() % 2 != 0)
+    // Qt skips other characters, and pads an odd number of digits.
+    if (text.size() % 2 != 0 || !std::ranges::all_of(text, isHexDigit))
         return {};
-    std::string out;
-    out.reserve(text.size() / 2);
-    for (std::size_t i = 0; i < text.size(); i += 2) {
-        const int high = hexDigit(text[i]);
-        const int low = hexDigit(text[i + 1]);
-        if (high < 0 || low < 0)
-            return {};
-        out += static_cast<char>(high * 16 + low);
-    }
-    return out;
+    return QByteArray::fromHex(QByteArray::fromRawData(text.data(), qsizetype(text.size()))).toStdString();
 }
 
 } // namespace halab

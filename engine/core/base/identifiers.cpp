@@ -12,11 +12,6 @@ namespace {
         return {reinterpret_cast<const char*>(bytes.data()), N};
     }
 
-    bool isHexDigit(char c)
-    {
-        return (c >= '0' && c <= '9') || (c >= 'a' && c <= 'f') || (c >= 'A' && c <= 'F');
-    }
-
 } // namespace
 
 std::string makeUuid(const std::array<std::uint8_t, 16>& random)
@@ -28,18 +23,6 @@ std::string makeUuid(const std::array<std::uint8_t, 16>& random)
     for (const std::size_t at : {8, 13, 18, 23})
         text.insert(at, 1, '-');
     return text;
-}
-
-bool isUuid(std::string_view text)
-{
-    if (text.size() != 36)
-        return false;
-    for (std::size_t i = 0; i < text.size(); ++i) {
-        const bool isDash = i == 8 || i == 13 || i == 18 || i == 23;
-        if (isDash ? text[i] != '-' : !isHexDigit(text[i]))
-            return false;
-    }
-    return true;
 }
 
 std::string makeUlid(Time now, const std::array<std::uint8_t, 10>& random)

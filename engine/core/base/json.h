@@ -82,6 +82,22 @@ public:
     /// A value that is JSON already.
     Writer& raw(std::string_view json);
 
+    template <class Texts> Writer& stringArray(const Texts& texts)
+    {
+        beginArray();
+        for (const auto& text : texts)
+            string(text);
+        return endArray();
+    }
+    /// Writes pairs of a name and a value as an object.
+    template <class Pairs> Writer& objectOf(const Pairs& pairs)
+    {
+        beginObject();
+        for (const auto& [name, value] : pairs)
+            field(name, value);
+        return endObject();
+    }
+
     // key and value in one call
     Writer& field(std::string_view name, std::string_view text) { return key(name).string(text); }
     Writer& field(std::string_view name, const char* text) { return key(name).string(text); }

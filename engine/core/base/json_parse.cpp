@@ -55,7 +55,7 @@ namespace {
         }
         /// At the end of the text, whatever is missing there, it is cut.
         bool isCut() const { return m_at >= m_text.size(); }
-        tl::unexpected<Error> error() const
+        std::unexpected<Error> error() const
         {
             if (m_isTooDeep)
                 return fail(ErrorKind::Limit, "exceeded max depth");

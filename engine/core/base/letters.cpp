@@ -168,16 +168,14 @@ std::string titleCase(std::string_view text)
 
 std::string toUtf8(std::string_view text)
 {
-    const auto decoded = [&](QStringConverter::Encoding encoding) {
-        QStringDecoder decoder(encoding); // leaves the mark out
-        const QString all = decoder(QByteArrayView(text.data(), static_cast<qsizetype>(text.size())));
-        return all.toStdString();
-    };
-    if (text.starts_with("\xff\xfe"))
-        return decoded(QStringConverter::Utf16LE);
-    if (text.starts_with("\xfe\xff"))
-        return decoded(QStringConverter::Utf16BE);
-    return std::string(text.starts_with("\xef\xbb\xbf") ? text.substr(3) : text);
+    const QByteArrayView bytes(text.data(), static_cast<qsizetype>(text.size()));
+    const auto encoding = QStringConverter::encodingForData(bytes);
+    if (!encoding)
+        return std::string(text);
+    if (encoding == QStringConverter::Utf8) // Invalid bytes must stay, so that the parsers can report them.
+        return std::string(text.substr(3));
+    QStringDecoder decoder(*encoding);
+    return QString(decoder(bytes)).toStdString();
 }
 
 } // namespace halab

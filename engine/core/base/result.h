@@ -4,8 +4,7 @@
 //
 // Exceptions of libraries end in the one file that calls the library; assertions are for bugs.
 
-#include <tl/expected.hpp>
-
+#include <expected>
 #include <string>
 #include <utility>
 
@@ -37,12 +36,12 @@ struct Error {
 };
 
 template <class T>
-using Result = tl::expected<T, Error>;
+using Result = std::expected<T, Error>;
 using Status = Result<void>;
 
-inline tl::unexpected<Error> fail(ErrorKind kind, std::string message)
+inline std::unexpected<Error> fail(ErrorKind kind, std::string message)
 {
-    return tl::unexpected(Error{.kind = kind, .message = std::move(message), .file = {}});
+    return std::unexpected(Error{.kind = kind, .message = std::move(message), .file = {}});
 }
 
 } // namespace halab
@@ -51,5 +50,5 @@ inline tl::unexpected<Error> fail(ErrorKind kind, std::string message)
 #define HALAB_TRY(result)                                                                                              \
     do {                                                                                                               \
         if (auto&& tried_ = (result); !tried_)                                                                         \
-            return tl::unexpected(std::move(tried_).error());                                                          \
+            return std::unexpected(std::move(tried_).error());                                                          \
     } while (false)

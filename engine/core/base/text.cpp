@@ -38,4 +38,14 @@ std::string folderOf(std::string_view path)
 
 std::string_view fileNameOf(std::string_view path) { return path.substr(path.rfind('/') + 1); }
 
+bool containsWholeWord(std::string_view text, std::string_view word, bool (*continuesWord)(char))
+{
+    for (auto at = text.find(word); at != std::string_view::npos; at = text.find(word, at + 1)) {
+        const auto end = at + word.size();
+        if ((at == 0 || !continuesWord(text[at - 1])) && (end == text.size() || !continuesWord(text[end])))
+            return !word.empty();
+    }
+    return false;
+}
+
 } // namespace halab

@@ -39,6 +39,9 @@ std::string joined(const Items& items, std::string_view separator = ", ", const 
     return out;
 }
 
+/// Returns true if `word` occurs in `text` with no character before or after it for which `continuesWord` is true.
+bool containsWholeWord(std::string_view text, std::string_view word, bool (*continuesWord)(char));
+
 /// Returns the folder of `path`: "lab" for "lab/compose.yaml", "/" for "/compose.yaml", "" for "compose.yaml".
 std::string folderOf(std::string_view path);
 

@@ -2,6 +2,8 @@
 
 #include "base/letters.h"
 
+#include <QStringConverter>
+
 namespace halab {
 
 std::string decodeTextFile(std::string_view bytes)
@@ -17,5 +19,7 @@ std::string decodeTextFile(std::string_view bytes)
     text.resize(length);
     return text;
 }
+
+bool hasByteOrderMark(std::string_view bytes) { return QStringConverter::encodingForData(bytes).has_value(); }
 
 } // namespace halab

@@ -1,18 +1,17 @@
-#include "common/text_wrap.h"
+#include "base/text_wrap.h"
 
 #include "base/text.h"
-
-#include <QChar>
-#include <QList>
-#include <QString>
+#include "base/utf8.h"
 
 #include <algorithm>
-#include <array>
-#include <utility>
+#include <clocale>
+#include <cwchar>
 
-namespace halab::app {
+namespace halab {
 
 namespace {
+
+std::size_t processWrapColumns = wrapColumnsMax;
 
 /// One character, or one colour sequence.
 struct TerminalGlyph {
@@ -22,20 +21,12 @@ struct TerminalGlyph {
 
 int columnsOfCodePoint(char32_t codePoint)
 {
-    // The main blocks of wide characters in Unicode's EastAsianWidth.txt. wcwidth() would depend on the locale.
-    static constexpr auto wideRanges = std::to_array<std::pair<char32_t, char32_t>>({{0x1100, 0x115F}, {0x231A, 0x231B},
-        {0x23E9, 0x23EC}, {0x23F0, 0x23F0}, {0x23F3, 0x23F3}, {0x25FD, 0x25FE}, {0x2614, 0x2615}, {0x2648, 0x2653},
-        {0x267F, 0x267F}, {0x2693, 0x2693}, {0x26A1, 0x26A1}, {0x26AA, 0x26AB}, {0x26BD, 0x26BE}, {0x26C4, 0x26C5},
-        {0x26CE, 0x26CE}, {0x26D4, 0x26D4}, {0x26EA, 0x26EA}, {0x26F2, 0x26F3}, {0x26F5, 0x26F5}, {0x26FA, 0x26FA},
-        {0x26FD, 0x26FD}, {0x2705, 0x2705}, {0x270A, 0x270B}, {0x2728, 0x2728}, {0x274C, 0x274C}, {0x274E, 0x274E},
-        {0x2753, 0x2755}, {0x2757, 0x2757}, {0x2795, 0x2797}, {0x27B0, 0x27B0}, {0x27BF, 0x27BF}, {0x2B1B, 0x2B1C},
-        {0x2B50, 0x2B50}, {0x2B55, 0x2B55}, {0x2E80, 0xA4CF}, {0xAC00, 0xD7A3}, {0xF900, 0xFAFF}, {0xFE30, 0xFE6F},
-        {0xFF00, 0xFF60}, {0xFFE0, 0xFFE6}, {0x1F300, 0x1FAFF}, {0x20000, 0x3FFFD}});
-    const auto category = QChar::category(codePoint);
-    if (category == QChar::Mark_NonSpacing || category == QChar::Mark_Enclosing)
-        return 0;
-    const auto contains = [&](const auto& range) { return codePoint >= range.first && codePoint <= range.second; };
-    return std::ranges::any_of(wideRanges, contains) ? 2 : 1;
+    // wcwidth() knows Unicode only in a UTF-8 locale, and the user's may be another.
+    static auto* const unicodeLocale = newlocale(LC_CTYPE_MASK, "C.UTF-8", nullptr);
+    auto* const previousLocale = uselocale(unicodeLocale);
+    const int columns = wcwidth(static_cast<wchar_t>(codePoint));
+    uselocale(previousLocale);
+    return columns < 0 ? 1 : columns;
 }
 
 TerminalGlyph firstGlyph(std::string_view text)
@@ -45,11 +36,8 @@ TerminalGlyph firstGlyph(std::string_view text)
         return {.bytes = end + 1, .columns = 0};
     if (static_cast<unsigned char>(text.front()) < 0x80)
         return {};
-    std::size_t bytes = 1;
-    while (bytes < text.size() && (static_cast<unsigned char>(text[bytes]) & 0xC0U) == 0x80)
-        ++bytes;
-    const auto codePoints = QString::fromUtf8(text.data(), qsizetype(bytes)).toUcs4();
-    return {.bytes = bytes, .columns = codePoints.isEmpty() ? 0 : columnsOfCodePoint(codePoints.first())};
+    const auto rune = decodeUtf8(text);
+    return {.bytes = rune.size, .columns = columnsOfCodePoint(rune.value)};
 }
 
 int hangingIndentMax(int width) { return width * 3 / 5; }
@@ -83,7 +71,30 @@ std::size_t fittingBytes(std::string_view text, int width)
     return at;
 }
 
+enum class LongWords { Break, Keep };
+
+/// Removes the first line of at most `width` columns from `text`, with the spaces after it, and returns that line.
+std::string_view takeWrappedLine(std::string_view& text, int width, LongWords longWords)
+{
+    auto end = fittingBytes(text, width);
+    if (end < text.size()) {
+        const auto space = text.rfind(' ', end);
+        const auto lastKept = space == std::string_view::npos ? space : text.find_last_not_of(' ', space);
+        if (lastKept != std::string_view::npos)
+            end = lastKept + 1;
+        else if (longWords == LongWords::Keep)
+            end = std::min(text.find(' ', end), text.size());
+    }
+    const auto line = text.substr(0, end);
+    text.remove_prefix(std::min(text.find_first_not_of(' ', end), text.size()));
+    return line;
+}
+
 } // namespace
+
+void limitWrapColumns(std::size_t columns) { processWrapColumns = std::min(columns, wrapColumnsMax); }
+
+std::size_t wrapColumns() { return processWrapColumns; }
 
 int displayWidth(std::string_view text)
 {
@@ -101,18 +112,23 @@ std::vector<std::string> wrapText(std::string_view text, int width, int hangingI
     width = std::max(width, 4);
     hangingIndent = std::clamp(hangingIndent, 0, hangingIndentMax(width));
     std::vector<std::string> lines;
-    for (int indent = 0; lines.empty() || !text.empty(); indent = hangingIndent) {
-        auto end = fittingBytes(text, width - indent);
-        if (end < text.size()) {
-            const auto space = text.rfind(' ', end);
-            const auto lastKept = space == std::string_view::npos ? space : text.find_last_not_of(' ', space);
-            if (lastKept != std::string_view::npos)
-                end = lastKept + 1;
-        }
-        lines.push_back(std::string(std::size_t(indent), ' ').append(text.substr(0, end)));
-        text.remove_prefix(std::min(text.find_first_not_of(' ', end), text.size()));
-    }
+    for (int indent = 0; lines.empty() || !text.empty(); indent = hangingIndent)
+        lines.push_back(padText({}, indent).append(takeWrappedLine(text, width - indent, LongWords::Break)));
     return lines;
+}
+
+std::string wrapWithPrefix(const std::string& prefix, std::string_view text, std::optional<std::size_t> indent)
+{
+    auto paragraph = trimSpace(text);
+    std::ranges::replace(paragraph, '\n', ' ');
+    std::string out, margin = prefix;
+    for (std::string_view rest = paragraph; !rest.empty();) {
+        out += margin;
+        out += takeWrappedLine(rest, int(wrapColumns()) - displayWidth(margin), LongWords::Keep);
+        out += '\n';
+        margin.assign(indent.value_or(std::size_t(displayWidth(prefix))), ' ');
+    }
+    return out;
 }
 
 std::string wrapPage(std::string_view text, int width)
@@ -140,4 +156,4 @@ std::string padText(std::string text, int width)
     return text;
 }
 
-} // namespace halab::app
+} // namespace halab

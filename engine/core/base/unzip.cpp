@@ -26,18 +26,18 @@ struct CentralDirectoryEntry {
     zip_stat_t info;
 };
 
-tl::unexpected<Error> damagedZipError()
+std::unexpected<Error> damagedZipError()
 {
     return fail(ErrorKind::InvalidInput, I18n::tr("This is no zip, or it is damaged or incomplete."));
 }
 
 /// Returns an error with `reason` and the advice to extract the archive manually.
-tl::unexpected<Error> extractManuallyError(ErrorKind kind, const std::string& reason)
+std::unexpected<Error> extractManuallyError(ErrorKind kind, const std::string& reason)
 {
     return fail(kind, reason + ' ' + I18n::tr("Unpack it yourself, and open the folder."));
 }
 
-tl::unexpected<Error> tooManyFilesError()
+std::unexpected<Error> tooManyFilesError()
 {
     return extractManuallyError(ErrorKind::Limit,
         formatText(I18n::tr("This zip has more than %1 files."), {std::to_string(ZipContents::entriesMax)}));

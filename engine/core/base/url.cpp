@@ -1,7 +1,9 @@
 #include "base/url.h"
 
+#include "base/ascii.h"
 #include "base/gotext.h"
 #include "base/hash.h"
+#include "base/url_text.h"
 
 #include <algorithm>
 #include <charconv>
@@ -12,10 +14,7 @@ namespace {
 
     constexpr std::size_t queryPiecesMax = 100'000;
 
-    bool isAlpha(char c) { return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z'); }
-    bool isAlnum(char c) { return isAlpha(c) || (c >= '0' && c <= '9'); }
-
-    tl::unexpected<Error> urlError(std::string_view text, const std::string& what)
+    std::unexpected<Error> urlError(std::string_view text, const std::string& what)
     {
         return fail(ErrorKind::InvalidInput, "parse " + goQuote(text) + ": " + what);
     }
@@ -58,7 +57,7 @@ namespace {
                 return SchemeState::Found;
             }
             const bool isInner = (c >= '0' && c <= '9') || c == '+' || c == '-' || c == '.';
-            if (!isAlpha(c) && (i == 0 || !isInner))
+            if (!isAsciiLetter(c) && (i == 0 || !isInner))
                 break;
         }
         const auto segment = rest.substr(0, rest.find_first_of("/?"));
@@ -100,26 +99,6 @@ namespace {
         if (!port.empty() && (port.front() != ':' || !parsePort(port.substr(1), url.port)))
             return urlError(whole, "invalid port " + goQuote(port) + " after host");
         return {};
-    }
-
-    std::string escape(std::string_view text, std::string_view kept, bool plusForBlank)
-    {
-        constexpr char digits[] = "0123456789ABCDEF";
-        std::string out;
-        out.reserve(text.size());
-        for (const char c : text) {
-            const auto byte = static_cast<unsigned char>(c);
-            if (isAlnum(c) || kept.find(c) != std::string_view::npos) {
-                out += c;
-            } else if (c == ' ' && plusForBlank) {
-                out += '+';
-            } else {
-                out += '%';
-                out += digits[byte >> 4];
-                out += digits[byte & 15];
-            }
-        }
-        return out;
     }
 
 } // namespace
@@ -253,10 +232,15 @@ std::string percentDecode(std::string_view text, bool plusIsBlank)
     return out;
 }
 
-std::string queryEscape(std::string_view text) { return escape(text, "-_.~", true); }
+std::string queryEscape(std::string_view text)
+{
+    auto out = percentEncodeExcept(text, " ");
+    std::replace(out.begin(), out.end(), ' ', '+');
+    return out;
+}
 
-std::string pathEscape(std::string_view text) { return escape(text, "-_.~$&+=:@", false); }
-std::string escapePath(std::string_view text) { return escape(text, "-_.~$&+,/:;=@", false); }
+std::string pathEscape(std::string_view text) { return percentEncodeExcept(text, "$&+=:@"); }
+std::string escapePath(std::string_view text) { return percentEncodeExcept(text, "$&+,/:;=@"); }
 
 Result<std::pair<std::string, std::string>> splitHostPort(std::string_view text)
 {

@@ -5,7 +5,6 @@
 #include <QUrl>
 
 #include <algorithm>
-#include <cctype>
 
 namespace halab {
 
@@ -19,29 +18,20 @@ bool isValidEncodedChar(char c)
         allowed.find(c) != std::string_view::npos;
 }
 
-std::string percentEncodeExcept(std::string_view text, std::string_view unescaped)
-{
-    static constexpr char digits[] = "0123456789ABCDEF";
-    std::string out;
-    for (const char c : text) {
-        const auto byte = static_cast<unsigned char>(c);
-        if (std::isalnum(byte) || unescaped.find(c) != std::string_view::npos)
-            out += c;
-        else
-            (((out += '%') += digits[byte >> 4]) += digits[byte & 15]);
-    }
-    return out;
-}
-
 /// Formats a path or fragment like Go's URL.String: it is re-encoded only if it contains an invalid character.
 std::string formatUrlPart(std::string_view part)
 {
     if (std::ranges::all_of(part, isValidEncodedChar))
         return std::string(part);
-    return percentEncodeExcept(percentDecode(part), "-_.~$&+,/:;=@");
+    return percentEncodeExcept(percentDecode(part), "$&+,/:;=@");
 }
 
 } // namespace
+
+std::string percentEncodeExcept(std::string_view text, const char* unescaped)
+{
+    return QByteArray::fromRawData(text.data(), qsizetype(text.size())).toPercentEncoding(unescaped).toStdString();
+}
 
 std::string canonicalUrl(std::string_view text)
 {
@@ -68,10 +58,7 @@ std::string canonicalUrl(std::string_view text)
     return out;
 }
 
-std::string escapeHost(std::string_view hostAndPort)
-{
-    return percentEncodeExcept(hostAndPort, "-_.~!$&'()*+,;=:[]<>\"");
-}
+std::string escapeHost(std::string_view hostAndPort) { return percentEncodeExcept(hostAndPort, "!$&'()*+,;=:[]<>\""); }
 
 std::string asciiHost(const std::string& host)
 {

@@ -7,6 +7,9 @@
 
 namespace halab {
 
+/// Percent-encodes all bytes except ASCII letters, digits, "-_.~" and the characters of `unescaped`.
+std::string percentEncodeExcept(std::string_view text, const char* unescaped);
+
 /// Returns `text` as Go prints it after parsing, for example with a lower-case scheme and escaped spaces in the path.
 /// An invalid URL is returned unchanged.
 std::string canonicalUrl(std::string_view text);

@@ -186,6 +186,17 @@ constexpr std::string_view defaultContentTypesXml =
     "<Default Extension='rels' ContentType='application/vnd.openxmlformats-package.relationships+xml'/><Default "
     "Extension='xml' ContentType='application/xml'/>";
 
+/// The document's properties, by which HA Lab recognizes its own workbooks, and their entries in the package.
+constexpr std::string_view corePropertiesXml =
+    "<cp:coreProperties xmlns:cp='http://schemas.openxmlformats.org/package/2006/metadata/core-properties'>"
+    "<cp:lastModifiedBy>HA Lab</cp:lastModifiedBy></cp:coreProperties>";
+constexpr std::string_view corePropertiesTypeXml =
+    "<Override PartName='/docProps/core.xml' "
+    "ContentType='application/vnd.openxmlformats-package.core-properties+xml'/>";
+constexpr std::string_view corePropertiesRelationshipXml =
+    "<Relationship Id='r2' Target='docProps/core.xml' "
+    "Type='http://schemas.openxmlformats.org/package/2006/relationships/metadata/core-properties'/>";
+
 std::string contentTypeOverrideXml(std::string_view part, std::string_view kind)
 {
     return concatenate({"<Override PartName='/xl/", part, "' ContentType='", spreadsheetMimePrefix, kind, "+xml'/>"});
@@ -218,9 +229,11 @@ std::vector<ZipEntry> packageMetadataFiles(const std::vector<Worksheet>& sheets)
     }
     return {{.name = "[Content_Types].xml",
                 .bytes = concatenate({xmlDeclaration, "<Types xmlns='", contentTypesNamespace, "'>",
-                    defaultContentTypesXml, overrides, "</Types>"})},
+                    defaultContentTypesXml, corePropertiesTypeXml, overrides, "</Types>"})},
         {.name = "_rels/.rels",
-            .bytes = relationshipsDocument(relationshipXml("r1", "officeDocument", "xl/workbook.xml"))},
+            .bytes = relationshipsDocument(concatenate(
+                {relationshipXml("r1", "officeDocument", "xl/workbook.xml"), corePropertiesRelationshipXml}))},
+        {.name = "docProps/core.xml", .bytes = concatenate({xmlDeclaration, corePropertiesXml})},
         {.name = "xl/workbook.xml",
             .bytes = concatenate({xmlDeclaration, "<workbook xmlns='", spreadsheetNamespace, "' xmlns:r='",
                 relationshipsNamespace, "'><sheets>", entries, "</sheets></workbook>"})},
@@ -232,13 +245,13 @@ std::vector<ZipEntry> packageMetadataFiles(const std::vector<Worksheet>& sheets)
 
 } // namespace
 
-std::string makeXlsxWorkbook(const std::vector<Worksheet>& sheets, Time writtenAt)
+std::string makeXlsxWorkbook(const std::vector<Worksheet>& sheets)
 {
     auto parts = packageMetadataFiles(sheets);
     for (std::size_t i = 0; i < sheets.size(); ++i)
         parts.push_back(
             {.name = "xl/worksheets/sheet" + std::to_string(i + 1) + ".xml", .bytes = worksheetXml(sheets[i], i == 0)});
-    return makeZipArchive(parts, writtenAt);
+    return makeZipArchive(parts);
 }
 
 } // namespace halab

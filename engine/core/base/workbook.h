@@ -3,8 +3,6 @@
 // Writes .xlsx workbooks (Office Open XML). Excel, LibreOffice and others open them without asking about separators or
 // character sets, and never interpret a text as a formula.
 
-#include "base/time.h"
-
 #include <chrono>
 #include <string>
 #include <variant>
@@ -23,6 +21,6 @@ struct Worksheet {
 };
 
 /// Returns the bytes of an .xlsx file with these sheets.
-std::string makeXlsxWorkbook(const std::vector<Worksheet>& sheets, Time writtenAt = zeroTime);
+std::string makeXlsxWorkbook(const std::vector<Worksheet>& sheets);
 
 } // namespace halab

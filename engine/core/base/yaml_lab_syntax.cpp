@@ -27,7 +27,7 @@ struct SyntaxException {
 [[noreturn]] void throwSyntaxError(
     const YAML::Mark& mark, const std::string& message, ErrorKind kind = ErrorKind::InvalidInput)
 {
-    throw SyntaxException{failAt(mark.line + 1, mark.column + 1, "yaml: " + message, kind).value()};
+    throw SyntaxException{failAt(mark.line + 1, mark.column + 1, "yaml: " + message, kind).error()};
 }
 
 /// Returns the 1-based line of `mark`, clamped to the last line of `text`. yaml-cpp reports some errors past the end of
@@ -49,7 +49,7 @@ Error explainTabIndentation(Error error, std::string_view text)
     const auto indent = text.find_first_not_of(' ');
     if (error.kind == ErrorKind::InvalidInput && indent != std::string_view::npos && text[indent] == '\t')
         return failAt(error.line, static_cast<int>(indent) + 1, "yaml: this line is indented with a tab; use spaces")
-            .value();
+            .error();
     return error;
 }
 
@@ -181,11 +181,11 @@ Result<SyntaxTree> parseLabSyntax(std::string_view text)
         parser.HandleNextDocument(builder);
         return builder.takeTree();
     } catch (SyntaxException& exception) {
-        return tl::unexpected(explainTabIndentation(std::move(exception.error), utf8Text));
+        return std::unexpected(explainTabIndentation(std::move(exception.error), utf8Text));
     } catch (const YAML::Exception& exception) {
         const auto error =
             failAt(clampedErrorLine(exception.mark, utf8Text), exception.mark.column + 1, "yaml: " + exception.msg);
-        return tl::unexpected(explainTabIndentation(error.value(), utf8Text));
+        return std::unexpected(explainTabIndentation(error.error(), utf8Text));
     } catch (const std::exception& exception) {
         return fail(ErrorKind::Internal, std::string("yaml: ") + exception.what());
     }

@@ -189,7 +189,7 @@ namespace {
             return out;
         }
 
-        static tl::unexpected<Error> mergedTwice(const SyntaxNode& first, const SyntaxNode& second)
+        static std::unexpected<Error> mergedTwice(const SyntaxNode& first, const SyntaxNode& second)
         {
             return failAt(second.line, second.column,
                 "yaml: unmarshal errors:\n  line " + std::to_string(second.line)

@@ -204,7 +204,7 @@ private:
         return "yaml: " + (line != 0 ? "line " + std::to_string(line) + ": " : std::string()) + std::string(problem);
     }
 
-    tl::unexpected<Error> syntaxError() const
+    std::unexpected<Error> syntaxError() const
     {
         const std::string problem =
             m_parser.problem != nullptr ? m_parser.problem : "unknown problem parsing YAML content";
@@ -249,9 +249,9 @@ std::string quoteFlowScalar(std::string text, std::size_t start, std::size_t col
 
 } // namespace
 
-tl::unexpected<Error> failAt(int line, int column, std::string message, ErrorKind kind)
+std::unexpected<Error> failAt(int line, int column, std::string message, ErrorKind kind)
 {
-    return tl::unexpected(Error{kind, std::move(message), {}, line, column});
+    return std::unexpected(Error{kind, std::move(message), {}, line, column});
 }
 
 Result<SyntaxTree> parseSyntax(std::string_view text, Dialect dialect)

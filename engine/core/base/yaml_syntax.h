@@ -38,6 +38,6 @@ Result<SyntaxTree> parseSyntax(std::string_view text, Dialect dialect);
 /// Parses a lab file. Errors are meant for the lab's author and use yaml-cpp's wording.
 Result<SyntaxTree> parseLabSyntax(std::string_view text);
 
-tl::unexpected<Error> failAt(int line, int column, std::string message, ErrorKind kind = ErrorKind::InvalidInput);
+std::unexpected<Error> failAt(int line, int column, std::string message, ErrorKind kind = ErrorKind::InvalidInput);
 
 } // namespace halab::yaml

@@ -1,106 +1,53 @@
 #include "base/zip.h"
 
-#include "base/compression.h"
-#include "base/hash.h"
-
-#include <chrono>
-#include <cstddef>
 #include <cstdint>
-#include <string_view>
+#include <memory>
+#include <new>
+#include <zip.h>
 
 namespace halab {
 
 namespace {
 
-// Names follow PKWARE's APPNOTE.TXT, chapter 4.
-constexpr std::uint32_t localSignature = 0x04034b50, centralSignature = 0x02014b50, endSignature = 0x06054b50;
-constexpr std::uint16_t zipFormatVersion = 20, madeOnUnix = 3U << 8U, utf8NamesFlag = 1U << 11U, storedMethod = 0,
-                        deflatedMethod = 8;
-constexpr std::uint32_t regularFileMode = 0100644, executableFileMode = 0100755;
-constexpr int bestCompressionLevel = 9;
-
-void appendLittleEndian(std::string& out, std::uint32_t value, std::size_t bytes)
+/// Throws if a call of libzip has failed. For an archive in memory, that happens only if memory runs out.
+void requireZipSuccess(bool hasSucceeded)
 {
-    for (std::size_t i = 0; i < bytes; ++i)
-        out += static_cast<char>((value >> (8 * i)) & 0xffU);
-}
-void appendLe16(std::string& out, std::size_t value) { appendLittleEndian(out, static_cast<std::uint32_t>(value), 2); }
-void appendLe32(std::string& out, std::size_t value) { appendLittleEndian(out, static_cast<std::uint32_t>(value), 4); }
-
-/// Encodes `at` as a DOS date and time, which has a resolution of two seconds and starts on 1980-01-01.
-std::uint32_t dosTime(Time at)
-{
-    constexpr int firstYear = 1980;
-    constexpr std::uint32_t firstDay = (1U << 21U) | (1U << 16U);
-    const auto day = std::chrono::floor<std::chrono::days>(at);
-    const std::chrono::year_month_day date(day);
-    if (isZero(at) || int(date.year()) < firstYear)
-        return firstDay;
-    const std::chrono::hh_mm_ss time(std::chrono::floor<std::chrono::seconds>(at - day));
-    return static_cast<std::uint32_t>(int(date.year()) - firstYear) << 25U | unsigned(date.month()) << 21U |
-        unsigned(date.day()) << 16U | static_cast<std::uint32_t>(time.hours().count()) << 11U |
-        static_cast<std::uint32_t>(time.minutes().count()) << 5U |
-        static_cast<std::uint32_t>(time.seconds().count() / 2);
+    if (!hasSucceeded)
+        throw std::bad_alloc();
 }
 
-/// Compresses `bytes` to a raw deflate stream, by stripping zlib's header and checksum.
-std::string rawDeflate(std::string_view bytes)
+void addZipEntry(zip_t* archive, const ZipEntry& entry)
 {
-    constexpr std::size_t headerBytes = 2, trailerBytes = 4;
-    const auto zlibStream = zlibDeflate(bytes, bestCompressionLevel);
-    return zlibStream.size() <= headerBytes + trailerBytes
-        ? std::string()
-        : zlibStream.substr(headerBytes, zlibStream.size() - headerBytes - trailerBytes);
-}
-
-/// Returns the fields that an entry's local and central headers share.
-std::string commonHeaderFields(const ZipEntry& entry, const std::string& payload, bool isCompressed, Time at)
-{
-    std::string header;
-    appendLe16(header, zipFormatVersion);
-    appendLe16(header, utf8NamesFlag);
-    appendLe16(header, isCompressed ? deflatedMethod : storedMethod);
-    appendLe32(header, dosTime(at));
-    appendLe32(header, crc32(entry.bytes));
-    appendLe32(header, payload.size());
-    appendLe32(header, entry.bytes.size());
-    appendLe16(header, entry.name.size());
-    appendLe16(header, 0); // extra field length
-    return header;
+    constexpr std::uint32_t regularFileMode = 0100644, executableFileMode = 0100755;
+    constexpr std::uint16_t firstDosDate = 1U << 5U | 1U;
+    auto* content = zip_source_buffer(archive, entry.bytes.data(), entry.bytes.size(), 0);
+    const auto added = zip_file_add(archive, entry.name.c_str(), content, ZIP_FL_OVERWRITE);
+    requireZipSuccess(added >= 0);
+    const auto index = static_cast<zip_uint64_t>(added);
+    const auto mode = entry.isExecutable ? executableFileMode : regularFileMode;
+    requireZipSuccess(zip_file_set_external_attributes(archive, index, 0, ZIP_OPSYS_UNIX, mode << 16U) == 0);
+    requireZipSuccess(zip_file_set_dostime(archive, index, 0, firstDosDate, 0) == 0);
 }
 
 } // namespace
 
-std::string makeZipArchive(const std::vector<ZipEntry>& entries, Time writtenAt)
+std::string makeZipArchive(const std::vector<ZipEntry>& entries)
 {
-    std::string out, central;
-    for (const auto& entry : entries) {
-        auto payload = rawDeflate(entry.bytes);
-        const bool isCompressed = !payload.empty() && payload.size() < entry.bytes.size();
-        if (!isCompressed)
-            payload = entry.bytes;
-        const auto header = commonHeaderFields(entry, payload, isCompressed, writtenAt);
-        appendLe32(central, centralSignature);
-        appendLe16(central, madeOnUnix | zipFormatVersion);
-        central += header;
-        appendLe16(central, 0); // comment length
-        appendLe16(central, 0); // disk number
-        appendLe16(central, 0); // internal attributes
-        appendLe32(central, (entry.isExecutable ? executableFileMode : regularFileMode) << 16U);
-        appendLe32(central, out.size());
-        central += entry.name;
-        appendLe32(out, localSignature);
-        out += header + entry.name + payload;
-    }
-    const auto centralAt = out.size();
-    out += central;
-    appendLe32(out, endSignature);
-    appendLe32(out, 0); // disk numbers
-    appendLe16(out, entries.size());
-    appendLe16(out, entries.size());
-    appendLe32(out, central.size());
-    appendLe32(out, centralAt);
-    appendLe16(out, 0); // comment length
+    if (entries.empty()) // libzip writes no archive without entries.
+        return {};
+    const std::unique_ptr<zip_source_t, decltype(&zip_source_free)> buffer(
+        zip_source_buffer_create(nullptr, 0, 0, nullptr), zip_source_free);
+    auto* archive = zip_open_from_source(buffer.get(), ZIP_TRUNCATE, nullptr);
+    requireZipSuccess(archive != nullptr);
+    zip_source_keep(buffer.get()); // zip_close() releases the archive's reference.
+    for (const auto& entry : entries)
+        addZipEntry(archive, entry);
+    requireZipSuccess(zip_close(archive) == 0);
+
+    zip_stat_t info;
+    requireZipSuccess(zip_source_stat(buffer.get(), &info) == 0 && zip_source_open(buffer.get()) == 0);
+    std::string out(static_cast<std::size_t>(info.size), '\0');
+    requireZipSuccess(zip_source_read(buffer.get(), out.data(), out.size()) == static_cast<zip_int64_t>(out.size()));
     return out;
 }
 

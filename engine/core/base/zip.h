@@ -2,8 +2,6 @@
 
 // Creates zip archives, for single-file downloads in a browser and for .xlsx workbooks.
 
-#include "base/time.h"
-
 #include <string>
 #include <vector>
 
@@ -15,8 +13,8 @@ struct ZipEntry {
     bool isExecutable = false; ///< Gets the executable permission when it is extracted.
 };
 
-/// Returns an archive of `entries` in the given order, each compressed if that makes it smaller. Without `writtenAt`,
-/// the output is reproducible. Entries and the archive must be smaller than 4 GiB.
-std::string makeZipArchive(const std::vector<ZipEntry>& entries, Time writtenAt = zeroTime);
+/// Returns an archive of `entries` in the given order, or an empty string if there are none. An entry replaces an
+/// earlier one of the same name. All entries are dated 1980-01-01, so that the output is reproducible.
+std::string makeZipArchive(const std::vector<ZipEntry>& entries);
 
 } // namespace halab

@@ -40,7 +40,7 @@ private:
         if (!found) {
             auto error = found.error();
             error.message = "dial tcp: " + error.message;
-            return finish(tl::unexpected(std::move(error)));
+            return finish(std::unexpected(std::move(error)));
         }
         for (auto address = found->rbegin(); address != found->rend(); ++address)
             (address->ip.isV4() == found->front().ip.isV4() ? m_primary : m_fallback).remaining.push_back(*address);
@@ -75,7 +75,7 @@ private:
             return dialNext(m_fallback);
         }
         if (!m_primary.isDialling && !m_fallback.isDialling)
-            finish(tl::unexpected(*m_primary.error));
+            finish(std::unexpected(*m_primary.error));
     }
 
     void finish(Result<std::unique_ptr<Stream>> result)

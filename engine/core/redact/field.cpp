@@ -39,6 +39,8 @@ ConfigField::Secrecy ConfigField::secrecyOfChild(const std::string& key) const
     }
     if (key == "routing_key" && m_integration == "victorops_configs")
         return Secrecy::Suspected; // usually the name of a team
+    if (key == "secrets")
+        return Secrecy::Suspected; // Compose and the operator list only their names
     // The listed keys take maps. A scalar there is a mistake, and likely the credential itself.
     return certainIf(isSecretName(key) ||
         (key == "key" && m_key.ends_with("_config") && m_key.find("tls") != std::string::npos) ||
@@ -51,6 +53,8 @@ ConfigField ConfigField::child(const std::string& key) const
     field.m_key = key;
     field.m_integration = key.ends_with("_configs") ? key : m_integration;
     field.m_secrecy = secrecyOfChild(key);
+    field.m_holdsRequestPath = isListed(" metrics_path __metrics_path__ path_prefix metricsPath pathPrefix ", key) ||
+        (key == "path" && isListed(" endpoints podMetricsEndpoints prober ", m_key));
     if (isListed(" proxy_connect_header basic_auth_users stringData ", key)) {
         field.m_secrecy = Secrecy::Certain;
         field.m_childKind = ChildKind::Inherit;

@@ -24,6 +24,8 @@ public:
     /// Returns whether the field holds a webhook URL. Such a URL is a secret, because anybody who knows it can post
     /// messages.
     bool holdsWebhookUrl() const;
+    /// Returns whether the field holds the path of a request that a server sends, such as `metrics_path`.
+    bool holdsRequestPath() const { return m_holdsRequestPath; }
     /// Returns whether the field holds a name or an expression, which would break if it were redacted by mistake.
     bool holdsCode() const;
     /// Returns whether the entire `value` is a secret in this field.
@@ -46,6 +48,7 @@ private:
     std::string m_integration;
     Secrecy m_secrecy = Secrecy::None;
     ChildKind m_childKind = ChildKind::Settings;
+    bool m_holdsRequestPath = false;
 };
 
 } // namespace halab::redact

@@ -93,8 +93,8 @@ bool isDistinctive(std::string_view value)
 
 bool isReference(std::string_view value)
 {
-    static const Regex reference =
-        *Regex::compileAnchored(R"(\$\{\w+\}|\$\(\w+\)|\$[A-Z][A-Z0-9_]*|\$\d|\{\{[^"]*\}\}|<[\w -]+>|__[A-Z0-9_]+__)");
+    static const Regex reference = *Regex::compileAnchored(
+        R"(\$\{\w+(?::?-|:?\?[^}]*)?\}|\$\(\w+\)|\$[A-Z][A-Z0-9_]*|\$\d|\{\{[^"]*\}\}|<[\w -]+>|__[A-Z0-9_]+__)");
     return reference.matches(value);
 }
 

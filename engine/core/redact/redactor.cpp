@@ -23,6 +23,7 @@ enum class FileFormat {
 FileFormat detectFormat(const std::string& name, const std::string& content, RedactionScope scope)
 {
     static const Regex sample = *Regex::compile(R"((?m)^[a-z_][\w:]*(\{.*\})? [-+\d.eNaInf]+( \d+)?\r?$)");
+    static const Regex assignment = *Regex::compile(R"(^[A-Z_]+=["'])"); // as in /etc/default
     const auto text = trimSpace(content);
     const auto has = [&](std::string_view part) { return text.find(part) != std::string::npos; };
     const bool isNamedYaml = name.ends_with(".yml") || name.ends_with(".yaml") || name.ends_with(".json");
@@ -36,7 +37,7 @@ FileFormat detectFormat(const std::string& name, const std::string& content, Red
     if (has(": ") || has(":\n") || has(":\r") || has("\":") || text.ends_with(':') ||
         (isNamedYaml && text.find_first_of("#[{-") == 0))
         return FileFormat::Yaml;
-    if (text.find_first_of(asciiSpace) == std::string::npos)
+    if (text.find_first_of(asciiSpace) == std::string::npos && !assignment.matches(text))
         return text.starts_with("http") && has("://") ? FileFormat::Url : FileFormat::Opaque;
     return scope == RedactionScope::Suspected ? FileFormat::Opaque : FileFormat::Text;
 }
@@ -124,17 +125,9 @@ void Redactor::addRemoval(const std::string& source, const std::string& descript
         m_removals.push_back(std::move(line));
 }
 
-std::vector<int> findLinesWithSecrets(const std::string& name, const std::string& content)
+bool isSecretWebhookUrl(const std::string& url)
 {
-    const std::string placeholder = "REDACTED";
-    Redactor redactor(
-        {.scope = RedactionScope::Recognized, .comments = CommentHandling::Redact, .placeholder = placeholder});
-    const auto before = splitAt(toUtf8(content), '\n'), after = splitAt(redactor.redactFile(name, content), '\n');
-    std::vector<int> lines;
-    for (std::size_t i = 0; i < std::min(before.size(), after.size()); ++i)
-        if (before[i] != after[i] && after[i].find(placeholder) != std::string::npos)
-            lines.push_back(static_cast<int>(i) + 1);
-    return lines;
+    return Redactor({.scope = RedactionScope::Recognized}).redactValue({}, "webhook_url", url) != url;
 }
 
 } // namespace halab::redact

@@ -56,7 +56,7 @@ private:
     std::set<std::string> m_listedRemovals;
 };
 
-/// Returns the numbers, from 1, of the lines of a file that hold a recognized secret.
-std::vector<int> findLinesWithSecrets(const std::string& name, const std::string& content);
+/// Returns whether the URL of a webhook holds a recognized secret, so that it must stay out of shared files.
+bool isSecretWebhookUrl(const std::string& url);
 
 } // namespace halab::redact

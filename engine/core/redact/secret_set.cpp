@@ -90,12 +90,14 @@ std::vector<std::string> encodingsOf(std::string_view value)
 
 } // namespace
 
-void SecretSet::add(std::string_view value, const std::string& replacement, const std::string& source)
+void SecretSet::add(std::string_view value, const std::string& replacement, const std::string& source, Copies copies)
 {
     value = trimmed(value, asciiSpace);
     if (replacement.find(value) != std::string::npos || isReference(value) || !m_values.emplace(value).second)
         return;
-    const Pattern pattern{.replacement = replacement, .source = source, .isDistinctive = isDistinctive(value)};
+    const Pattern pattern{.replacement = replacement,
+        .source = source,
+        .isDistinctive = copies == Copies::AreSecret && isDistinctive(value)};
     if (value.find('\n') == std::string_view::npos && value.size() >= minPatternLength && !isReservedName(value))
         for (auto& encoding : encodingsOf(value))
             addPattern(std::move(encoding), pattern);

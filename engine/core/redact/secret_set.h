@@ -18,9 +18,13 @@ namespace halab::redact {
 /// as a whole word. Such a value is ignored if it is shorter than four bytes or is in use as a name.
 class SecretSet {
 public:
+    /// With `MayBeNames`, a value is treated like one that is not distinctive, whatever it looks like.
+    enum class Copies { AreSecret, MayBeNames };
+
     /// Registers the secret `value`, whose copies are to be replaced by `replacement`. `source` names its file or node
     /// for error messages.
-    void add(std::string_view value, const std::string& replacement, const std::string& source);
+    void add(std::string_view value, const std::string& replacement, const std::string& source,
+        Copies copies = Copies::AreSecret);
     /// Like add(), for a value that a program is about to send as a credential. It is found anywhere, even if it is an
     /// ordinary word. If it is shorter than four bytes, it is found as a whole JSON string or a whole part of a URL.
     void addCredential(std::string_view value, const std::string& replacement);

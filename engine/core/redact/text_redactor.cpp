@@ -74,6 +74,8 @@ TextRange findAssignedValue(std::string_view text, TextRange name)
             end += text[end] == '\\' ? 2 : 1;
         return {begin + 1, std::min(end, text.size())};
     }
+    if (text[sign] == '=' && text.substr(begin).starts_with("${")) // its default may be a secret
+        return {begin, std::min(findOrEnd(text, "}", begin) + 1, findOrEnd(text, "\r\n", begin))};
     if (text[sign] == '=')
         return {begin, findOrEnd(text, " \t\r\n&,;\"'(){}", begin)};
     if (text[sign + 1] >= '0' && text[sign + 1] <= '9') // a host and its port
@@ -169,6 +171,8 @@ std::string TextRedactor::redactValue(const ConfigField& field, std::string_view
                                                                                               : Strictness::Suspected;
     if (field.holdsWebhookUrl() && value.find("://") != notFound)
         return m_secrets.replaceDistinctiveIn(redactUrl(value, true, strictness));
+    if (field.holdsRequestPath())
+        return redactText(redactRequestPath(value, strictness), strictness);
     if (field.isSecret(value, m_policy.scope) && value.find(pemBegin) == notFound)
         return replaceSecret(value);
     return redactText(value, strictness);

@@ -5,6 +5,7 @@
 #include "redact/secret_set.h"
 
 #include <map>
+#include <set>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -34,6 +35,9 @@ public:
     const SecretSet& secrets() const { return m_secrets; }
     /// Sets the name of the file or node that the following texts come from.
     void setSource(std::string source) { m_source = std::move(source); }
+    /// Declares the name of a receiver, job or alert. If a later URL ends with that name, the URL is redacted, but the
+    /// name stays wherever else it occurs.
+    void addName(std::string_view name);
 
     std::string redactValue(const ConfigField& field, std::string_view value);
     /// Redacts URLs, PEM blocks, tokens and assignments such as "password=…".
@@ -58,11 +62,16 @@ private:
     std::string redactPemBlock(std::string_view block);
     std::string redactUserInfo(std::string_view userInfo);
     std::string redactPath(const std::string& host, const std::string& path);
+    /// Redacts the keys in a path that has no host, and the secrets in its query.
+    std::string redactRequestPath(std::string_view target, Strictness strictness);
+    /// Returns how to search for copies of a part of a URL that ends with `ending`.
+    SecretSet::Copies copiesOfUrlPart(std::string_view ending) const;
     std::string redactQuery(std::string_view query, bool isWebhook, Strictness strictness);
 
     RedactionPolicy m_policy;
     SecretSet m_secrets;
     std::string m_source;
+    std::set<std::string> m_names; ///< The letters and digits of each name, in lower case.
     /// The number given to each redacted URL path, so that different webhooks stay distinct.
     std::map<std::string, std::size_t> m_pathNumbers;
 };

@@ -4,6 +4,7 @@
 #include "base/text.h"
 #include "base/url.h"
 #include "redact/patterns.h"
+#include "redact/text_range.h"
 #include "redact/text_redactor.h"
 
 #include <algorithm>
@@ -72,7 +73,20 @@ bool isSecretParameter(const std::string& name, const std::string& value, bool i
     return (suggestsSecret(name) || name == "p") && isDistinctive(value); // "p" is InfluxDB's password
 }
 
+std::string lowerAlphanumerics(std::string_view text) { return lowerAscii(joined(splitWords(text), "")); }
+
 } // namespace
+
+void TextRedactor::addName(std::string_view name) { m_names.insert(lowerAlphanumerics(name)); }
+
+SecretSet::Copies TextRedactor::copiesOfUrlPart(std::string_view ending) const
+{
+    constexpr std::size_t minNameLength = 4;
+    const std::string letters = lowerAlphanumerics(ending);
+    const bool isName = letters.size() >= minNameLength &&
+        std::ranges::any_of(m_names, [&](const std::string& name) { return name.find(letters) != std::string::npos; });
+    return isName ? SecretSet::Copies::MayBeNames : SecretSet::Copies::AreSecret;
+}
 
 std::size_t TextRedactor::findUrlEnd(std::string_view text, std::size_t separator)
 {
@@ -100,11 +114,23 @@ std::string TextRedactor::redactPath(const std::string& host, const std::string&
     if (m_policy.usesStandIns())
         replacement += "-" + std::to_string(m_pathNumbers.emplace(path, m_pathNumbers.size() + 1).first->second);
     m_secrets.add(host + path, host + replacement, m_source);
-    m_secrets.add(path, replacement, m_source);
+    const auto lastSegment = fileNameOf(path);
+    const auto copies = copiesOfUrlPart(lastSegment);
+    m_secrets.add(path, replacement, m_source, copies);
     // Earlier segments, such as the ID of a Slack workspace, also occur in public links.
-    if (const auto lastSegment = fileNameOf(path); looksGenerated(lastSegment, minTokenLengthInUrl))
+    if (copies == SecretSet::Copies::AreSecret && looksGenerated(lastSegment, minTokenLengthInUrl))
         replaceSecret(lastSegment);
     return replacement;
+}
+
+std::string TextRedactor::redactRequestPath(std::string_view target, Strictness strictness)
+{
+    const auto queryBegin = findOrEnd(target, "?", 0);
+    const std::string path = joined(splitAt(target.substr(0, queryBegin), '/'), "/", [&](const std::string& segment) {
+        const bool isKey = isKeySegment(segment) && copiesOfUrlPart(segment) == SecretSet::Copies::AreSecret;
+        return isKey ? replaceSecret(segment) : segment;
+    });
+    return path + redactQuery(target.substr(queryBegin), false, strictness);
 }
 
 /// Redacts the secrets in a URL's query and fragment. `query` includes the leading "?" or "#".
@@ -124,7 +150,8 @@ std::string TextRedactor::redactQuery(std::string_view query, bool isWebhook, St
             continue;
         }
         const auto replacement = isSecret ? replaceSecret(value) : m_policy.replacement();
-        m_secrets.add(parameter, std::string(parameter.substr(0, valueOffset)) + replacement, m_source);
+        m_secrets.add(
+            parameter, std::string(parameter.substr(0, valueOffset)) + replacement, m_source, copiesOfUrlPart(value));
         out.append(replacement);
     }
     return out;

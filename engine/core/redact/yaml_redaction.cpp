@@ -18,6 +18,9 @@ namespace {
 
 using NodeKind = yaml::SyntaxNode::Kind;
 
+/// The keys that name a receiver, a job or an alert. Outputs need these names, so they are public.
+constexpr std::string_view nameKeys = " alert job_name name receiver ";
+
 /// Returns a "# halab: allow" directive without the explanation after it, and "#" for any other comment.
 std::string stripComment(std::string_view comment)
 {
@@ -122,6 +125,7 @@ private:
         if (!tree)
             return false;
         m_tree = std::move(*tree);
+        declareNames();
         if (!m_tree.empty())
             m_pending.emplace_back(0, ConfigField());
         for (std::size_t visits = 0; !m_pending.empty(); ++visits) {
@@ -139,6 +143,23 @@ private:
         for (std::size_t i = 0; i < m_tree.size(); ++i)
             m_result.values.append(valueOf(i)).append("\n");
         return true;
+    }
+
+    void declareNames()
+    {
+        for (const auto& node : m_tree)
+            for (std::size_t i = 0; node.kind != NodeKind::Sequence && i + 1 < node.children.size(); i += 2)
+                if (isListed(nameKeys, m_tree[node.children[i]].text))
+                    m_redactor.addName(m_tree[node.children[i + 1]].text);
+    }
+
+    /// Returns whether `map` is a Kubernetes Secret.
+    bool isSecretObject(const yaml::SyntaxNode& map) const
+    {
+        for (std::size_t i = 0; i + 1 < map.children.size(); i += 2)
+            if (m_tree[map.children[i]].text == "kind")
+                return m_tree[map.children[i + 1]].text == "Secret";
+        return false;
     }
 
     /// Redacts the document as unstructured text. This is the fallback for redactParsed().
@@ -175,7 +196,8 @@ private:
         } else {
             const auto named = findNamedField(node);
             for (auto i = node.children.size(); i >= 2; i -= 2) {
-                const auto& key = m_tree[node.children[i - 2]].text;
+                const auto& written = m_tree[node.children[i - 2]].text;
+                const std::string key = written == "data" && isSecretObject(node) ? "stringData" : written;
                 const bool isNamedValue = named && isListed(" value replacement ", key);
                 m_pending.emplace_back(node.children[i - 1],
                     isNamedValue      ? *named

@@ -7,6 +7,7 @@
 #include "cluster/design/workshop.h"
 #include "cluster/nodes/kinds.h"
 #include "convert/cluster.h"
+#include "host/private_files.h"
 #include "settings/severities.h"
 
 #include <algorithm>
@@ -125,7 +126,7 @@ ClusterFiles buildEmptyCluster()
 
 Status writeCluster(Disk& disk, const std::string& folder, const ClusterFiles& files)
 {
-    return disk.apply(FileChanges::inFolder(folder, files.files));
+    return disk.apply(makePrivateCopies(disk, folder, files.files));
 }
 
 } // namespace halab::convert

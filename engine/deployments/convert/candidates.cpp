@@ -1,6 +1,5 @@
 #include "convert/candidates.h"
 
-#include "base/ranges.h"
 #include "base/regex.h"
 #include "base/text.h"
 #include "deploy/sources/folders.h"
@@ -205,7 +204,7 @@ bool hasRejectedFile(const lint::DeploymentView& view, const DeploymentCandidate
 {
     return std::ranges::any_of(view.fileRejections(), [&](const lint::FileRejection& rejection) {
         return rejection.uncertainty == lint::FileRejection::Uncertainty::None && !rejection.isInRuleResource &&
-            containsValue(servers, rejection.server);
+            std::ranges::contains(servers, rejection.server);
     });
 }
 

@@ -36,7 +36,6 @@ struct ClusterNodes {
     /// Maps each lab node's name to the name of the deployed server that it represents. Several nodes can represent one
     /// server.
     std::map<std::string, std::string> serverNameByNode;
-    std::set<std::string> unreachableTargets; ///< Addresses that the deployment scrapes but cannot reach.
     Duration settlingTime{}; ///< Time after which all targets have been scraped and the rules evaluated on the result.
     std::vector<ClusterSilence> silences;
     /// Sentences for the user that describe which faults the lab reproduces, and how the lab differs from the real

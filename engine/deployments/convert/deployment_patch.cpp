@@ -2,7 +2,6 @@
 
 #include "base/edit/line_diff.h"
 #include "base/i18n.h"
-#include "base/ranges.h"
 #include "base/text.h"
 #include "cluster/nodes/names.h"
 #include "convert/cluster_nodes.h"
@@ -29,7 +28,7 @@ bool isServerNode(const lab::NodeSpec& node)
 /// Returns the elements of `all` that `except` lacks.
 std::vector<std::string> elementsNotIn(std::vector<std::string> all, const std::vector<std::string>& except)
 {
-    std::erase_if(all, [&](const std::string& element) { return containsValue(except, element); });
+    std::erase_if(all, [&](const std::string& element) { return std::ranges::contains(except, element); });
     return all;
 }
 
@@ -77,7 +76,7 @@ private:
 
     void omit(const std::string& pattern, std::initializer_list<std::string_view> values)
     {
-        if (auto text = formatText(pattern, values); !containsValue(m_patch.omissions, text))
+        if (auto text = formatText(pattern, values); !std::ranges::contains(m_patch.omissions, text))
             m_patch.omissions.push_back(std::move(text));
     }
 

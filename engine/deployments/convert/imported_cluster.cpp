@@ -2,7 +2,6 @@
 
 #include "base/edit/yaml_nodes.h"
 #include "base/hash.h"
-#include "base/ranges.h"
 #include "base/text.h"
 #include "convert/cluster_nodes.h"
 #include "convert/design_deployment.h"
@@ -184,7 +183,7 @@ Result<deploy::Deployment> restoreImportedSettings(
     const auto input = readImportedFiles(disk, folder);
     if (input && !*input)
         return cluster;
-    const auto source = input ? selectDeployment(**input) : tl::unexpected(input.error());
+    const auto source = input ? selectDeployment(**input) : std::unexpected(input.error());
     if (!source)
         return fail(ErrorKind::NotFound,
             "the export needs the files from which this cluster was opened: " + source.error().toString() +
@@ -203,7 +202,7 @@ std::string formatImportedChecksums(const std::map<std::string, std::string>& te
 
 bool isImportedText(const std::string& checksums, const std::string& text)
 {
-    return containsValue(splitAt(checksums, '\n'), std::to_string(fnv1a(text)));
+    return std::ranges::contains(splitAt(checksums, '\n'), std::to_string(fnv1a(text)));
 }
 
 std::map<std::string, std::string> labFilesToSave(

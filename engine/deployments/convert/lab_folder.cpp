@@ -1,6 +1,5 @@
 #include "convert/lab_folder.h"
 
-#include "base/ranges.h"
 #include "cluster/design/lab_text.h"
 #include "cluster/design/workshop.h"
 #include "lab/loading/loader.h"

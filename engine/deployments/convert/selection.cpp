@@ -1,10 +1,9 @@
 #include "convert/selection.h"
 
 #include "base/i18n.h"
-#include "base/ranges.h"
 #include "base/shell_quote.h"
-#include "convert/assumed_files.h"
 #include "convert/candidates.h"
+#include "convert/translation/assumed_files.h"
 #include "deploy/paths.h"
 #include "deploy/sources/folders.h"
 #include "deploy/sources/other_tools.h"
@@ -88,7 +87,7 @@ deploy::Deployment withOnlyServers(const deploy::DeploymentInput& input, const D
     deploy::Deployment out = input.deployment;
     out.servers.clear();
     for (const deploy::DeployedServer& server : input.deployment.servers) {
-        if (server.kind == deploy::ServerKind::Other || containsValue(kept, &server)) {
+        if (server.kind == deploy::ServerKind::Other || std::ranges::contains(kept, &server)) {
             out.servers.push_back(server);
         } else {
             droppedSites.insert(server.site);
@@ -134,7 +133,7 @@ Result<SelectedDeployment> selectDeployment(const deploy::DeploymentInput& input
 {
     const auto ranked = rankDeployments(input);
     if (ranked.empty() && !input.errors.empty())
-        return tl::unexpected(input.errors.front());
+        return std::unexpected(input.errors.front());
     if (ranked.empty())
         return fail(ErrorKind::NotFound, deploy::explainNoServers(input));
     const std::string& wanted = input.options.deploymentName;

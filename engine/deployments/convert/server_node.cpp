@@ -12,7 +12,7 @@
 #include "cluster/design/workshop.h"
 #include "cluster/nodes/kinds.h"
 #include "cluster/nodes/release.h"
-#include "convert/job_targets.h"
+#include "convert/translation/job_targets.h"
 #include "deploy/paths.h"
 #include "deploy/placeholders.h"
 #include "deploy/sources/programs.h"
@@ -121,7 +121,7 @@ Status validatePrometheusFiles(
     const auto config =
         prometheus::readConfigSkippingUnsupported(main.document.text, main.document.location.file, ignoredKeys, traits);
     if (!config)
-        return tl::unexpected(withUserLocation(config.error(), main.document));
+        return std::unexpected(withUserLocation(config.error(), main.document));
     const auto features = splitAt(joined(flagValues(node, "enable-feature"), ","), ',');
     const auto hasFeature = [&](std::string_view name) { return std::ranges::find(features, name) != features.end(); };
     auto semantics = *traits.semantics;
@@ -136,7 +136,7 @@ Status validatePrometheusFiles(
             ? prometheus::readRuleFile(rules.text, rules.location.file, traits, semantics, false, &unknown)
             : Result<std::vector<prometheus::RuleGroupConfig>>();
         if (!groups)
-            return tl::unexpected(withUserLocation(groups.error(), rules));
+            return std::unexpected(withUserLocation(groups.error(), rules));
         for (const UnknownKey& key : unknown)
             noteIgnoredKey(key.toString(), rules, notes);
     }
@@ -148,7 +148,7 @@ Status validateAlertmanagerConfig(
 {
     const auto config = alertmanager::loadConfig(text, main.document.location.file, lab::alertmanagerReleaseOf(node));
     if (!config)
-        return tl::unexpected(withUserLocation(config.error(), main.document));
+        return std::unexpected(withUserLocation(config.error(), main.document));
     for (const UnknownKey& key : config->unknownKeys)
         noteIgnoredKey(key.toString(), main.document, notes);
     return {};

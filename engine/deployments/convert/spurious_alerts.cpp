@@ -8,6 +8,7 @@
 #include "host/vocabulary.h"
 #include "lint/expressions.h"
 #include "promql/engine.h"
+#include "tracking/event_fields.h"
 
 #include <algorithm>
 #include <array>
@@ -89,17 +90,13 @@ DryRunAlerts dryRunCluster(const ClusterNodes& cluster)
     DryRunAlerts out;
     lab::HeadlessCluster stage(cluster.nodes);
     std::map<std::string, LabelSetsByAlert> active; // Keyed by node name.
-    const auto activeSeries = [&](const Event& event) -> auto& {
-        return active[event.node][event.fieldText("alertname")];
-    };
+    const auto activeSeries = [&](const Event& event) -> auto& { return active[event.node][field::alertName(event)]; };
     for (const char* activationKind : {kind::alertPending, kind::alertFiring})
-        stage.subscribe(
-            activationKind, [&](const Event& event) { activeSeries(event).insert(event.fieldText("labels")); });
-    stage.subscribe(
-        kind::alertDropped, [&](const Event& event) { activeSeries(event).erase(event.fieldText("labels")); });
+        stage.subscribe(activationKind, [&](const Event& event) { activeSeries(event).insert(field::labels(event)); });
+    stage.subscribe(kind::alertDropped, [&](const Event& event) { activeSeries(event).erase(field::labels(event)); });
     stage.subscribe(kind::alertResolved, [&](const Event& event) {
-        activeSeries(event).erase(event.fieldText("labels"));
-        out.transient[event.fieldText("alertname")].insert(event.fieldText("labels"));
+        activeSeries(event).erase(field::labels(event));
+        out.transient[field::alertName(event)].insert(field::labels(event));
     });
     if (stage.start()) // A failure to start is reported when the cluster is opened.
         stage.advanceTime(cluster.settlingTime);

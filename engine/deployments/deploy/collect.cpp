@@ -211,7 +211,7 @@ private:
     {
         const auto unzipped = unzip(bytes);
         if (!unzipped)
-            return tl::unexpected(
+            return std::unexpected(
                 Error{.kind = unzipped.error().kind, .message = unzipped.error().message, .file = name});
         m_requestedPath = name;
         const auto isRelevant = [](const std::string& path) {

@@ -1,6 +1,5 @@
 #include "deploy/pair_discovery.h"
 
-#include "base/ranges.h"
 #include "base/regex.h"
 #include "base/text.h"
 #include "deploy/paths.h"

@@ -17,6 +17,8 @@ namespace halab::deploy {
 inline constexpr char pairRecordFileName[] = ".halab-pair";
 inline constexpr char pairStepsFileName[] = "PAIR.md";
 inline constexpr char pairScriptFileName[] = "pair.sh";
+/// The private folder for secrets. Git ignores it, and the readers skip it.
+inline constexpr char pairSecretsFolderName[] = ".halab-secrets";
 /// The first lines of the script. A file without them is the user's own.
 inline constexpr std::string_view pairScriptHeader = "#!/bin/sh\n# Written by halab pair";
 inline constexpr std::array<std::string_view, 3> pairFileNames{

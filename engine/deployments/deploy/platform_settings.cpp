@@ -1,7 +1,6 @@
 #include "deploy/platform_settings.h"
 
 #include "base/gotext.h"
-#include "base/ranges.h"
 #include "base/text.h"
 #include "settings/yaml_values.h"
 
@@ -96,7 +95,7 @@ void PlatformSettings::readOthers(const yaml::Node& map, std::string_view modell
 {
     const auto modelled = splitAt(modelledKeys, ' ');
     for (const auto& [key, value] : map.members)
-        if (!containsValue(modelled, key.scalar))
+        if (!std::ranges::contains(modelled, key.scalar))
             others[prefix + key.scalar] = canonicalYaml(value);
 }
 

@@ -49,14 +49,28 @@ bool isReadByServer(const Deployment& deployment, const std::string& path)
     });
 }
 
+/// Returns true if `path` is a YAML file that Compose does not load, and that no script or `.env` file names. Such a
+/// file cannot change how a server on a machine is started. In Kubernetes, any manifest of a folder may be applied.
+bool isStrayYaml(const DeploymentInput& input, const std::string& path)
+{
+    const auto isYaml = [](std::string_view name) { return name.ends_with(".yml") || name.ends_with(".yaml"); };
+    const auto fileName = fileNameOf(path);
+    return isYaml(path) && fileName.find("compose") == std::string_view::npos &&
+        std::ranges::none_of(input.files,
+            [&](const auto& file) { return !isYaml(file.first) && file.second.find(fileName) != std::string::npos; });
+}
+
 /// Records an unreadable file as missing information (a Gap) on each server that the file may affect. If no server is
 /// affected, the gap goes to the deployment.
-void addUnreadableFileGap(Deployment& deployment, const SourceLocation& location, const std::string& text)
+void addUnreadableFileGap(DeploymentInput& input, const SourceLocation& location, const std::string& text)
 {
+    Deployment& deployment = input.deployment;
     const bool mayMatter = mayDescribeDeployment(location.file) && !isReadByServer(deployment, location.file);
+    const bool isStray = isStrayYaml(input, location.file);
     Gap gap{.reason = Gap::Reason::Unreadable, .aspect = ServerAspect::All, .location = location, .text = text};
     for (DeployedServer& server : deployment.servers)
-        if (server.kind != ServerKind::Other && mayMatter && isNearServer(location.file, server))
+        if (server.kind != ServerKind::Other && mayMatter && isNearServer(location.file, server) &&
+            (!isStray || server.machine.empty()))
             server.gaps.push_back(gap);
     gap.aspect = ServerAspect::Other;
     const auto isDuplicate = [&](const Gap& existing) {
@@ -147,14 +161,14 @@ void addUnreadFileGaps(DeploymentInput& input)
     std::size_t count = 0;
     for (const Error& error : input.errors)
         if (++count <= reportedFilesMax)
-            addUnreadableFileGap(input.deployment, {.file = error.file, .line = error.line, .column = error.column},
+            addUnreadableFileGap(input, {.file = error.file, .line = error.line, .column = error.column},
                 formatText(I18n::tr("This file could not be read: %1."), {error.message}));
     for (const std::string& name : input.unread) {
         // A link to a folder has no extension. Neither do TSDB files, but these contain digits or are called "index".
         const auto fileName = fileNameOf(name);
         const bool mayBeFolder = fileName.find_first_of(".0123456789") == std::string_view::npos && fileName != "index";
         if ((mayDescribeDeployment(name) || mayBeFolder) && ++count <= reportedFilesMax)
-            addUnreadableFileGap(input.deployment, {.file = name},
+            addUnreadableFileGap(input, {.file = name},
                 I18n::tr("This file was not read. It is protected, binary, larger than 16 MiB, or behind a link that "
                          "leads out of the folder."));
     }

@@ -1,11 +1,10 @@
 // Assigns the exported servers to machines and zones.
 
 #include "base/display_escape.h"
-#include "base/ranges.h"
 #include "base/text.h"
 #include "cluster/nodes/names.h"
 #include "export/plan.h"
-#include "lint/machine_addresses.h"
+#include "lint/network/machine_addresses.h"
 
 #include <algorithm>
 #include <cctype>
@@ -119,12 +118,12 @@ std::vector<std::string> chooseMachineAddresses(const ExportPlan& plan)
         for (const PlannedServer& member : plan.hasLabNodes ? std::vector<PlannedServer>() : group->members)
             for (const std::string& address :
                 member.server != nullptr ? lint::machineAddressesOf(*member.server) : std::set<std::string>())
-                if (out[member.machineIndex].empty() && !containsValue(out, address))
+                if (out[member.machineIndex].empty() && !std::ranges::contains(out, address))
                     out[member.machineIndex] = address;
     constexpr std::size_t firstExampleHost = 11;
     for (std::size_t i = 0; i < out.size(); ++i)
         for (std::size_t host = firstExampleHost + i; out[i].empty(); ++host)
-            if (const std::string address = "192.0.2." + std::to_string(host); !containsValue(out, address))
+            if (const std::string address = "192.0.2." + std::to_string(host); !std::ranges::contains(out, address))
                 out[i] = address;
     return out;
 }

@@ -1,6 +1,6 @@
 #include "export/plan.h"
 
-#include "base/ranges.h"
+#include "base/hash.h"
 #include "base/text.h"
 #include "base/url.h"
 #include "deploy/paths.h"
@@ -165,12 +165,12 @@ std::string exportedRelativePath(
     if (out.empty() || out.starts_with('/') || out.starts_with("../"))
         out = fileNameOf(resolved);
     const auto isInvalidInKey = [](char c) {
-        return std::isalnum(static_cast<unsigned char>(c)) == 0 && !containsValue(std::string_view("._*?[]"), c);
+        return std::isalnum(static_cast<unsigned char>(c)) == 0 &&
+            !std::ranges::contains(std::string_view("._*?[]"), c);
     };
     if (platform.encodesFileNames)
-        out = joined(out, "", [](unsigned char c) {
-            constexpr std::string_view digits = "0123456789abcdef";
-            return c < 0x80 ? std::string(1, static_cast<char>(c)) : std::string{digits[c / 16], digits[c % 16]};
+        out = joined(out, "", [](char c) {
+            return static_cast<unsigned char>(c) < 0x80 ? std::string{c} : toHex({&c, 1});
         });
     if (platform.isKubernetes)
         std::ranges::replace_if(out, isInvalidInKey, '-');
@@ -197,14 +197,14 @@ std::map<std::string, std::string> auxiliaryFileTexts(const deploy::DeployedServ
 
 void addNoteOnce(std::vector<std::string>& notes, const std::string& note)
 {
-    if (!containsValue(notes, note))
+    if (!std::ranges::contains(notes, note))
         notes.push_back(note);
 }
 
 std::string ExportPlan::machineHost(std::size_t machine) const
 {
     const std::string& address = machineAddresses[machine];
-    return containsValue(address, ':') ? "[" + address + "]" : address;
+    return std::ranges::contains(address, ':') ? "[" + address + "]" : address;
 }
 
 namespace {

@@ -8,7 +8,7 @@
 #include "deploy/yaml_editor.h"
 #include "export/target.h"
 #include "export/targets/selected_resources.h"
-#include "lint/address_resolver.h"
+#include "lint/network/address_resolver.h"
 #include "redact/redactor.h"
 
 #include <array>

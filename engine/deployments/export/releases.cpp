@@ -9,9 +9,9 @@
 #include "deploy/sources/programs.h"
 #include "deploy/upstream_releases.h"
 #include "export/plan.h"
+#include "lint/files/unchecked_settings.h"
 #include "lint/releases.h"
 #include "lint/server_facts.h"
-#include "lint/unchecked_settings.h"
 #include "prometheus/config/config.h"
 #include "prometheus/config/rule_file.h"
 #include "prometheus/flags/release_flags.h"
@@ -162,7 +162,7 @@ Result<deploy::Version> parseExportVersion(deploy::ServerKind kind, const std::s
     static const Regex numbers = *Regex::compileAnchored(R"(v?\d{1,2}\.\d{1,2}(\.\d{1,3})?)");
     const ExportRelease oldest{.kind = kind, .version = oldestVersionForPair(kind)};
     const ExportRelease recommended = recommendedReleaseOf(kind);
-    if (text == "recommended" || text == "newest")
+    if (text == "recommended")
         return recommended.version;
     const auto version = numbers.matches(text) ? deploy::versionOfImage("image:" + text) : std::nullopt;
     if (!version || version->major > deploy::newestPublishedVersion(kind).major)

@@ -61,7 +61,7 @@ struct ExportRelease {
 /// Returns the release of the program's package in Debian 12 or 13.
 ExportRelease debianReleaseOf(deploy::ServerKind kind, bool isDebian13);
 
-/// Parses "v3.5.1", "3.5" for its last patch, or "recommended" with its alias "newest". Returns an error for other
+/// Parses "v3.5.1", "3.5" for its last patch, or "recommended". Returns an error for other
 /// texts, and for a release that does not exist or cannot run the pair.
 Result<deploy::Version> parseExportVersion(deploy::ServerKind kind, const std::string& text);
 

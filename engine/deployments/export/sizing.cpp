@@ -2,7 +2,6 @@
 
 #include "base/durations.h"
 #include "base/edit/yaml_nodes.h"
-#include "base/ranges.h"
 #include "base/shell_quote.h"
 #include "export/plan.h"
 #include "export/targets/writers.h"
@@ -79,8 +78,9 @@ void planSizing(ExportPlan& plan, ServerGroup& group)
         if (group.storageClass.empty() && !deploy::isTemplate(member.server->storage.storageClass))
             group.storageClass = member.server->storage.storageClass;
         for (const auto& [name, variable] : member.server->environment)
-            if (const std::string& value = variable.value; containsValue(portableVariables, name) && variable.known &&
-                quotedForShell(value) == value && plan.redactor.redactValue(member.name, name, value) == value)
+            if (const std::string& value = variable.value; std::ranges::contains(portableVariables, name) &&
+                variable.known && quotedForShell(value) == value &&
+                plan.redactor.redactValue(member.name, name, value) == value)
                 group.environment.try_emplace(name, value);
     }
     if (!plan.platform.isKubernetes)

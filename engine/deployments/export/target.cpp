@@ -1,7 +1,6 @@
 #include "export/target.h"
 
 #include "base/i18n.h"
-#include "base/ranges.h"
 #include "base/text.h"
 #include "deploy/secrets.h"
 #include "deploy/sources/source.h"
@@ -59,9 +58,9 @@ bool namesExternalAlertmanager(const lint::CheckFinding& finding, const deploy::
             continue;
         for (const deploy::AlertmanagerTargets& entry : server.prometheus->alertmanagers)
             for (const deploy::SourceValue& target : entry.targets.staticTargets)
-                if (const auto host = lint::parseHostAndPort(target.value).host; containsValue(host, '.') &&
+                if (const auto host = lint::parseHostAndPort(target.value).host; std::ranges::contains(host, '.') &&
                     !lint::isLoopback(host) && host.find(".svc") == std::string::npos &&
-                    containsValue(finding.subjects, target.value))
+                    std::ranges::contains(finding.subjects, target.value))
                     return true;
     }
     return false;

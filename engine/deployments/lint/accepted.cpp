@@ -82,15 +82,15 @@ Result<AcceptEntry> parseAcceptEntry(const yaml::Node& node, const std::string& 
     map.finish();
     out.location = deploy::locationOf(node, file);
     if (!errors.empty())
-        return tl::unexpected(errors.all().front());
+        return std::unexpected(errors.all().front());
     if (out.rule.empty() && out.drill.empty())
-        return tl::unexpected(acceptFileError(out.location,
+        return std::unexpected(acceptFileError(out.location,
             "rule is missing: name the rule whose findings you accept, or with drill a finding of halab drill"));
     if (!out.drill.empty() && (!out.rule.empty() || !out.node.empty()))
-        return tl::unexpected(
+        return std::unexpected(
             acceptFileError(out.location, "an entry with drill cannot have rule or node: write two entries"));
     if (out.reason.empty())
-        return tl::unexpected(
+        return std::unexpected(
             acceptFileError(out.location, "reason is missing: say why you accept " + out.rule + out.drill));
     if (!out.path.empty())
         out.path = deploy::normalizePath(out.path);
@@ -121,9 +121,9 @@ Result<std::vector<AcceptEntry>> parseAcceptEntries(std::string_view text, const
     });
     map.finish();
     if (!errors.empty())
-        return tl::unexpected(errors.all().front());
+        return std::unexpected(errors.all().front());
     if (error)
-        return tl::unexpected(*error);
+        return std::unexpected(*error);
     return out;
 }
 

@@ -1,12 +1,12 @@
 #include "lint/coverage.h"
 
 #include "base/i18n.h"
-#include "lint/loaders.h"
+#include "lint/files/loaders.h"
+#include "lint/files/unchecked_settings.h"
+#include "lint/network/service_addresses.h"
 #include "lint/releases.h"
 #include "lint/server_facts.h"
-#include "lint/service_addresses.h"
 #include "lint/uncertainty.h"
-#include "lint/unchecked_settings.h"
 
 #include <algorithm>
 #include <iterator>

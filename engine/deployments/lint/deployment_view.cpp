@@ -1,5 +1,9 @@
 #include "lint/deployment_view.h"
 
+#include "settings/alert_condition.h"
+
+#include <algorithm>
+
 namespace halab::lint {
 
 DeploymentView::DeploymentView(const deploy::DeploymentInput& input)
@@ -27,6 +31,20 @@ const deploy::WorkloadResource* DeploymentView::resourceOf(const deploy::Deploye
 const JobIndex& DeploymentView::jobIndexOf(const deploy::PrometheusSetup& setup) const
 {
     return m_jobIndexes.try_emplace(&setup, setup).first->second;
+}
+
+const std::vector<deploy::TargetClass>& DeploymentView::knownTargetsOf(const deploy::DeployedServer& server) const
+{
+    const deploy::PrometheusSetup& setup = *server.prometheus;
+    const auto [entry, isNew] = m_knownTargets.try_emplace(&server);
+    if (!isNew || !deploy::areTargetLabelsKnown(setup) || mayReceiveSamples(server))
+        return entry->second;
+    std::vector<model::Matcher> matchers;
+    for (const deploy::AlertRule& rule : setup.alerts)
+        for (const auto& condition : deploy::AlertCondition::alternativesOf(expressionOf(rule)))
+            std::ranges::copy(condition.matchers(), std::back_inserter(matchers));
+    const auto targets = deploy::listStaticTargets(setup.jobs, false, m_addresses.makeServerLookup(server));
+    return entry->second = deploy::classifyTargets(targets, std::move(matchers));
 }
 
 const promql::Expr* DeploymentView::expressionOf(const deploy::AlertRule& alert) const

@@ -4,11 +4,12 @@
 // caches parsed expressions.
 
 #include "deploy/sources/source.h"
-#include "lint/address_resolver.h"
-#include "lint/file_rejections.h"
+#include "lint/files/file_rejections.h"
 #include "lint/finding.h"
 #include "lint/job_index.h"
+#include "lint/network/address_resolver.h"
 #include "promql/ast.h"
+#include "settings/static_targets.h"
 
 #include <map>
 #include <optional>
@@ -41,6 +42,9 @@ public:
     /// function or a template.
     const promql::Expr* expressionOf(const deploy::AlertRule& alert) const;
     const JobIndex& jobIndexOf(const deploy::PrometheusSetup& setup) const;
+    /// Returns the targets of a Prometheus in classes that its rules treat alike. Returns an empty list if the files do
+    /// not show all sources of its series and their labels.
+    const std::vector<deploy::TargetClass>& knownTargetsOf(const deploy::DeployedServer& server) const;
     /// Returns the errors that the servers would report when loading their files.
     const std::vector<FileRejection>& fileRejections() const;
 
@@ -67,6 +71,7 @@ private:
     std::map<const deploy::DeployedServer*, std::size_t> m_groupIndexByServer;
     mutable std::map<std::string, promql::ExprPtr, std::less<>> m_expressions; ///< parse cache, by expression text
     mutable std::map<const deploy::PrometheusSetup*, JobIndex> m_jobIndexes;
+    mutable std::map<const deploy::DeployedServer*, std::vector<deploy::TargetClass>> m_knownTargets;
     /// The errors that the servers would report when loading their files. Computed on first use.
     mutable std::optional<std::vector<FileRejection>> m_fileRejections;
 };

@@ -38,6 +38,7 @@ struct CheckFinding {
     /// compare several categories.
     std::optional<deploy::ServerAspect> aspect = {};
     bool restsOnGuess = false; ///< True if a gap with an impact on alerting may make the finding wrong.
+    bool isUncertainError = false; ///< True if only a gap has lowered `severity` from an error to a warning.
 };
 
 } // namespace halab::lint

@@ -1,5 +1,7 @@
 #include "lint/finding_message.h"
 
+#include "base/text.h"
+
 #include <algorithm>
 #include <cctype>
 
@@ -8,16 +10,6 @@ namespace halab::lint {
 namespace {
 
 bool isNameCharacter(char c) { return std::isalnum(static_cast<unsigned char>(c)) != 0 || c == '-' || c == '_'; }
-
-bool containsWholeName(std::string_view subject, std::string_view name)
-{
-    for (auto at = subject.find(name); at != std::string_view::npos; at = subject.find(name, at + 1)) {
-        const auto end = at + name.size();
-        if ((at == 0 || !isNameCharacter(subject[at - 1])) && (end == subject.size() || !isNameCharacter(subject[end])))
-            return true;
-    }
-    return false;
-}
 
 } // namespace
 
@@ -31,7 +23,8 @@ FindingMessage asSubject(const std::string& name) { return {name, {name}}; }
 
 bool isAmongSubjects(std::string_view name, const std::vector<std::string>& subjects)
 {
-    return std::ranges::any_of(subjects, [&](const std::string& subject) { return containsWholeName(subject, name); });
+    return std::ranges::any_of(
+        subjects, [&](const std::string& subject) { return containsWholeWord(subject, name, isNameCharacter); });
 }
 
 } // namespace halab::lint

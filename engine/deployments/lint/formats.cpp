@@ -6,8 +6,8 @@
 #include "base/i18n.h"
 #include "base/json.h"
 #include "base/text.h"
+#include "base/text_wrap.h"
 #include "base/url.h"
-#include "base/word_wrap.h"
 #include "explain/teaching_exercise.h"
 #include "lint/rule_table.h"
 
@@ -160,7 +160,7 @@ std::string coverageText(const CheckCoverage& coverage, bool isVerbose)
     return missingInput.empty() ? out : out + "To check more, add " + escapeLineForDisplay(missingInput) + "\n";
 }
 
-std::string formatTextReport(const std::vector<CheckFinding>& findings, const std::string& ending)
+std::string formatTextReport(const std::vector<CheckFinding>& findings, const CheckCoverage& coverage, bool isVerbose)
 {
     std::string out;
     for (const CheckFinding& finding : findings) {
@@ -168,8 +168,10 @@ std::string formatTextReport(const std::vector<CheckFinding>& findings, const st
             std::string(severityName(finding.severity)) + ": " + escapeLineForDisplay(finding.message) + " [" +
             finding.rule + "]\n";
         out += "    " + escapeLineForDisplay(finding.fix) + "\n";
-        out += wrapWithPrefix("    ", explain::formatExerciseCommand(finding.rule));
+        if (isVerbose || &finding == &findings.front())
+            out += wrapWithPrefix("    ", explain::formatExerciseCommand(finding.rule));
     }
+    const std::string ending = coverageText(coverage, isVerbose);
     return out + (out.empty() || ending.empty() ? "" : "\n") + ending;
 }
 
@@ -181,20 +183,12 @@ std::string describeGapWithoutLocation(const CheckCoverage::UncheckedGap& unchec
         (unchecked.rules.empty() ? "" : " " + describeIncompleteRules(unchecked.rules));
 }
 
-void writeStringArray(json::Writer& out, std::string_view key, const std::vector<std::string>& texts)
-{
-    out.key(key).beginArray();
-    for (const std::string& text : texts)
-        out.string(text);
-    out.endArray();
-}
-
 void writeCoverage(json::Writer& out, const CheckCoverage& coverage)
 {
     out.field("complete", coverage.gaps.empty()).key("groups").beginArray();
     for (const auto& group : coverage.groups) {
         out.beginObject().field("kind", group.kind == deploy::ServerKind::Prometheus ? "prometheus" : "alertmanager");
-        writeStringArray(out, "servers", group.servers);
+        out.key("servers").stringArray(group.servers);
         out.endObject();
     }
     out.endArray().key("gaps").beginArray();
@@ -202,12 +196,12 @@ void writeCoverage(json::Writer& out, const CheckCoverage& coverage)
         const deploy::Gap& gap = unchecked.listed.gap;
         out.beginObject().field("why", deploy::keywordOf(gap.reason)).field("aspect", deploy::keywordOf(gap.aspect));
         out.field("file", gap.location.file).field("line", gap.location.line).field("message", gap.text);
-        writeStringArray(out, "servers", unchecked.listed.servers);
-        writeStringArray(out, "rules", unchecked.rules);
+        out.key("servers").stringArray(unchecked.listed.servers);
+        out.key("rules").stringArray(unchecked.rules);
         out.endObject();
     }
     out.endArray().field("next_input", findMostUsefulInput(coverage));
-    writeStringArray(out, "conclusions", coverage.conclusions);
+    out.key("conclusions").stringArray(coverage.conclusions);
 }
 
 /// Writes SARIF's `invocations` array. The report's notes and skipped items become toolExecutionNotifications, because
@@ -287,12 +281,12 @@ std::string formatCompilerLocation(const SourceLocation& location)
 
 std::string formatAsText(const std::vector<CheckFinding>& findings, const CheckCoverage& coverage)
 {
-    return formatTextReport(findings, coverageText(coverage, true));
+    return formatTextReport(findings, coverage, true);
 }
 
 std::string formatAsBriefText(const std::vector<CheckFinding>& findings, const CheckCoverage& coverage)
 {
-    return formatTextReport(findings, coverageText(coverage, false));
+    return formatTextReport(findings, coverage, false);
 }
 
 std::string formatAsJson(const std::vector<CheckFinding>& findings, const CheckCoverage& coverage)

@@ -23,7 +23,8 @@ struct CheckOutputFormat {
 /// Formats each finding like a compiler diagnostic, "file:line:column: error: … [rule]", with the fix and the exercise
 /// that teaches it on the next lines. Ends with a summary of what was and was not checked.
 std::string formatAsText(const std::vector<CheckFinding>& findings, const CheckCoverage& coverage);
-/// Like formatAsText(), but lists only the five most important gaps, without the rules that they affect.
+/// Like formatAsText(), but lists only the five most important gaps, without the rules that they affect. Only the
+/// first finding names its exercise.
 std::string formatAsBriefText(const std::vector<CheckFinding>& findings, const CheckCoverage& coverage);
 std::string formatAsJson(const std::vector<CheckFinding>& findings, const CheckCoverage& coverage);
 /// Formats the findings as SARIF 2.1.0, for code scanning.

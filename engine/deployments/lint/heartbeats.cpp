@@ -1,6 +1,9 @@
 #include "lint/heartbeats.h"
 
+#include "lint/expressions.h"
 #include "prometheus/rules/heartbeat.h"
+
+#include <algorithm>
 
 namespace halab::lint {
 
@@ -8,9 +11,11 @@ bool isHeartbeatOf(const deploy::PrometheusSetup& setup, const promql::Expr* exp
 {
     return prometheus::isHeartbeat(expression, [&] {
         std::vector<model::Labels> out;
+        const auto selectors = allSelectors(*expression);
         for (const deploy::ScrapeJob& job : setup.jobs)
-            for (const deploy::SourceValue& target : job.targets.staticTargets)
-                out.push_back({{"instance", target.value}, {"job", job.name.value}});
+            if (std::ranges::any_of(selectors, [&](const auto* selector) { return mayMatchJob(*selector, job); }))
+                for (const deploy::SourceValue& target : job.targets.staticTargets)
+                    out.push_back({{"instance", target.value}, {"job", job.name.value}});
         return out;
     });
 }

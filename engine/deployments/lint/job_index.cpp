@@ -16,6 +16,8 @@ JobIndex::JobIndex(const deploy::PrometheusSetup& setup)
 
 std::vector<const deploy::ScrapeJob*> JobIndex::jobsOf(const promql::VectorSelector& selector) const
 {
+    if (std::ranges::count(selector.matchers, "job", &model::Matcher::name) == 0)
+        return m_all;
     const auto exact = std::ranges::find_if(selector.matchers, [](const model::Matcher& matcher) {
         return matcher.name() == "job" && matcher.type() == model::Matcher::Type::Equal;
     });

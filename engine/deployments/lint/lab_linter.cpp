@@ -57,6 +57,14 @@ lab::LintFinding toLabFinding(const CheckFinding& finding, const std::vector<lab
     return out;
 }
 
+bool isLintRule(std::string_view id) { return findRule(id) != nullptr; }
+
+bool isLessonBreakingRule(std::string_view id)
+{
+    const auto* rule = findRule(id);
+    return rule != nullptr && rule->breaksLessons;
+}
+
 } // namespace
 
 std::vector<lab::LintFinding> lintNodes(const std::vector<lab::NodeSpec>& nodes)
@@ -69,23 +77,9 @@ std::vector<lab::LintFinding> lintNodes(const std::vector<lab::NodeSpec>& nodes)
     return out;
 }
 
-bool isLintRule(std::string_view rule) { return findRule(rule) != nullptr; }
-
-const std::vector<lab::LintFinding>* NodeLintCache::findingsFor(const std::vector<lab::NodeSpec>& nodes)
+void passLinterToLabs()
 {
-    const bool isUpToDate =
-        nodes.size() == m_lintedInputs.size() && std::ranges::all_of(nodes, [&](const lab::NodeSpec& node) {
-            const auto cached = m_lintedInputs.find(node.name);
-            return cached != m_lintedInputs.end() && cached->second.flags == node.arguments &&
-                cached->second.files == node.files;
-        });
-    if (isUpToDate)
-        return &m_findings;
-    m_findings = lintNodes(nodes);
-    m_lintedInputs.clear();
-    for (const auto& node : nodes)
-        m_lintedInputs[node.name] = {.flags = node.arguments, .files = node.files};
-    return &m_findings;
+    lab::setNodeLinter({.lint = lintNodes, .hasRule = isLintRule, .breaksLessons = isLessonBreakingRule});
 }
 
 } // namespace halab::lint

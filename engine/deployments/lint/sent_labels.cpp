@@ -1,10 +1,9 @@
 #include "lint/sent_labels.h"
 
 #include "base/spelling.h"
-#include "lint/typos.h"
+#include "lint/files/typos.h"
 #include "prometheus/rules/heartbeat.h"
-#include "settings/alert_condition.h"
-#include "settings/static_targets.h"
+#include "settings/metric_sources.h"
 #include "settings/yaml_values.h"
 
 #include <algorithm>
@@ -41,19 +40,11 @@ public:
         for (const std::string& name : names)
             if (!differsByOneTypo(name, "severity") && !differsByOneTypo(name, "alertname"))
                 m_unknownSeries.set(name, unknownLabelValue);
-        const auto acceptsPushes = [](const deploy::ServerFlag& flag) {
-            return (flag.name + flag.value.value).find("-receiver") != std::string::npos;
-        };
-        if (m_unknownSeries.empty() || !deploy::areTargetLabelsKnown(m_setup) ||
-            std::ranges::any_of(server.flags, acceptsPushes))
+        if (m_unknownSeries.empty())
             return;
-        std::vector<model::Matcher> matchers;
-        for (const deploy::AlertRule& rule : m_setup.alerts)
-            for (const auto& condition : deploy::AlertCondition::alternativesOf(view.expressionOf(rule)))
-                std::ranges::copy(condition.matchers(), std::back_inserter(matchers));
-        m_targets = deploy::classifyTargets(deploy::listStaticTargets(m_setup.jobs), std::move(matchers));
-        if (m_targets.size() * m_setup.alerts.size() > combinationsMax)
-            m_targets.clear();
+        const auto& targets = view.knownTargetsOf(server);
+        for (std::size_t i = 0; i < targets.size() && targets.size() * m_setup.alerts.size() <= combinationsMax; ++i)
+            m_targets.push_back(&targets[i]);
     }
 
     /// Returns at least one label set. A label that only the data could tell has the value `unknownLabelValue`.
@@ -65,13 +56,10 @@ public:
         for (const auto& condition : deploy::AlertCondition::alternativesOf(expression)) {
             if (!condition.isExact() || deploy::readsRuleResults(m_setup, condition.metric()))
                 return {m_unknownSeries};
-            bool hasTarget = false;
-            for (const deploy::TargetClass& target : m_targets)
-                if (condition.mayMatchTarget(target.labels)) {
-                    out.insert(predictFor(condition, target.labels));
-                    hasTarget = true;
-                }
-            if (!hasTarget) // other rules report a selector without targets
+            const auto sources = deploy::findMetricSources(m_targets, condition, false);
+            for (const deploy::MetricSource& source : sources)
+                out.insert(predictFor(condition, m_targets[source.index]->labels));
+            if (sources.empty()) // other rules report a selector without targets
                 out.insert(condition.retainedLabels(condition.seriesOf({}, m_unknownSeries)));
         }
         return out;
@@ -92,7 +80,7 @@ private:
 
     const deploy::PrometheusSetup& m_setup;
     model::Labels m_unknownSeries;
-    std::vector<deploy::TargetClass> m_targets; ///< Empty if the files do not show all targets and their labels.
+    std::vector<const deploy::TargetClass*> m_targets; ///< Empty if the files do not show all targets and labels.
 };
 
 /// Returns the labels of an alert before relabelling. Those with a template or a variable are unknown.

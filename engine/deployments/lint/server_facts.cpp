@@ -282,4 +282,11 @@ bool wereAllRulesRead(const deploy::Deployment& deployment)
         });
 }
 
+bool mayReceiveSamples(const deploy::DeployedServer& server)
+{
+    return std::ranges::any_of(server.flags, [](const deploy::ServerFlag& flag) {
+        return (flag.name + flag.value.value).find("-receiver") != std::string::npos;
+    });
+}
+
 } // namespace halab::lint

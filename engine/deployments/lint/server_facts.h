@@ -79,4 +79,7 @@ bool isPagingSeverity(std::string_view severity);
 /// Returns true if a name such as "null" or "blackhole" shows that the receiver discards alerts on purpose.
 bool isDiscardReceiverName(std::string_view name);
 
+/// Returns true if a flag lets other programs push samples to this Prometheus.
+bool mayReceiveSamples(const deploy::DeployedServer& server);
+
 } // namespace halab::lint

@@ -1,7 +1,6 @@
 #include "lint/uncertainty.h"
 
 #include "base/i18n.h"
-#include "base/ranges.h"
 
 #include <algorithm>
 #include <utility>
@@ -63,13 +62,14 @@ void markUncertainFindings(const deploy::Deployment& deployment, std::vector<Che
         for (const auto& [server, gap] : gaps) {
             const auto kind = server == nullptr ? deploy::ServerKind::Other : server->kind;
             const bool isRelated =
-                server == nullptr || finding.servers.empty() || containsValue(finding.servers, server->name);
+                server == nullptr || finding.servers.empty() || std::ranges::contains(finding.servers, server->name);
             if (!isRelated || !makesUncertain(rule, kind, gap, finding.aspect))
                 continue;
             finding.restsOnGuess = finding.restsOnGuess || impactOf(gap, kind) != deploy::AlertingImpact::None;
             if (finding.severity != Severity::Error)
                 continue;
             finding.severity = Severity::Warning;
+            finding.isUncertainError = true;
             finding.message += (finding.message.ends_with('.') ? " " : ". ") +
                 formatText(I18n::tr("This is not certain: %1"), {deploy::formatGapLine({.gap = gap, .servers = {}})});
         }

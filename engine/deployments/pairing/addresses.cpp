@@ -2,7 +2,6 @@
 // apart, and no secret is copied.
 
 #include "base/edit/yaml_nodes.h"
-#include "base/ranges.h"
 #include "base/text.h"
 #include "cluster/design/stand_in_nodes.h"
 #include "deploy/setups.h"
@@ -192,7 +191,7 @@ bool isElsewhere(const PairDraft& draft, const PairMember& scraper, const std::s
 {
     const std::string host = lint::parseHostAndPort(address).host;
     return !lint::isLoopback(host) && host != "0.0.0.0" && host != "host.docker.internal" &&
-        !scraper->extraHostNames.contains(host) && !containsValue(draft.options().machines, host) &&
+        !scraper->extraHostNames.contains(host) && !std::ranges::contains(draft.options().machines, host) &&
         draft.resolve(scraper, address).servers.empty();
 }
 

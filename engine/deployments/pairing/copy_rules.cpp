@@ -74,7 +74,7 @@ void CopyTable::removeLeftOutKeys(yaml::Node& node, const std::string& parent) c
         removeLeftOutKeys(value, joinKeyPath(parent, key.scalar));
 }
 
-tl::unexpected<Error> refuseToCopy(const std::string& server, const std::string& setting, const SourceLocation& where)
+std::unexpected<Error> refuseToCopy(const std::string& server, const std::string& setting, const SourceLocation& where)
 {
     return refuseAt(
         where, I18n::tr("HA Lab cannot tell that a copy of %1 is safe, because of “%2”."), {server, setting});

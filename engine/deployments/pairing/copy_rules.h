@@ -52,7 +52,7 @@ private:
 };
 
 /// Returns the error for a setting that keeps HA Lab from copying `server`.
-tl::unexpected<Error> refuseToCopy(
+std::unexpected<Error> refuseToCopy(
     const std::string& server, const std::string& setting, const SourceLocation& where = {});
 
 } // namespace halab::pairing

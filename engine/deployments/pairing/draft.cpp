@@ -2,7 +2,6 @@
 
 #include "base/append_unique.h"
 #include "base/edit/line_diff.h"
-#include "base/ranges.h"
 #include "deploy/setups.h"
 #include "host/address.h"
 #include "lint/sockets.h"
@@ -14,23 +13,23 @@
 
 namespace halab::pairing {
 
-tl::unexpected<Error> refuse(const std::string& pattern, std::initializer_list<std::string_view> values)
+std::unexpected<Error> refuse(const std::string& pattern, std::initializer_list<std::string_view> values)
 {
     return fail(ErrorKind::Unsupported, formatText(pattern, values));
 }
 
-tl::unexpected<Error> refuseInput(
+std::unexpected<Error> refuseInput(
     const SourceLocation& where, const std::string& pattern, std::initializer_list<std::string_view> values)
 {
     auto out = refuseAt(where, pattern, values);
-    out.value().kind = ErrorKind::InvalidInput;
+    out.error().kind = ErrorKind::InvalidInput;
     return out;
 }
 
-tl::unexpected<Error> refuseAt(
+std::unexpected<Error> refuseAt(
     const SourceLocation& where, const std::string& pattern, std::initializer_list<std::string_view> values)
 {
-    return tl::unexpected(Error{.kind = ErrorKind::Unsupported,
+    return std::unexpected(Error{.kind = ErrorKind::Unsupported,
         .message = formatText(pattern, values),
         .file = where.file,
         .line = where.line});

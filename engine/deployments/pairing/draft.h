@@ -4,7 +4,7 @@
 
 #include "base/i18n.h"
 #include "deploy/editing/yaml_place.h"
-#include "lint/address_resolver.h"
+#include "lint/network/address_resolver.h"
 #include "pairing/pair.h"
 
 #include <memory>
@@ -30,13 +30,13 @@ struct PairMember {
 };
 
 /// Returns the error that says why there is no patch.
-tl::unexpected<Error> refuse(const std::string& pattern, std::initializer_list<std::string_view> values = {});
+std::unexpected<Error> refuse(const std::string& pattern, std::initializer_list<std::string_view> values = {});
 /// Like refuse(), for the setting at `where`.
-tl::unexpected<Error> refuseAt(
+std::unexpected<Error> refuseAt(
     const SourceLocation& where, const std::string& pattern, std::initializer_list<std::string_view> values = {});
 
 /// Like refuse(), for a fault that the user must repair first. Lines to add by hand would not help then.
-tl::unexpected<Error> refuseInput(
+std::unexpected<Error> refuseInput(
     const SourceLocation& where, const std::string& pattern, std::initializer_list<std::string_view> values = {});
 
 std::string formatAddress(const std::string& host, std::uint16_t port);

@@ -1,6 +1,5 @@
 #include "pairing/history_rules.h"
 
-#include "base/ranges.h"
 #include "base/yaml_access.h"
 #include "promql/ast.h"
 #include "promql/engine.h"
@@ -85,13 +84,13 @@ HistoryBias applyRangeFunction(std::string_view name, const HistoryBias& samples
     out.constant.reset();
     if (name == "absent_over_time")
         return {.missing = out.extra, .extra = std::max(out.missing, full)};
-    if (containsValue(ramping, name) || containsValue(growing, name))
+    if (std::ranges::contains(ramping, name) || std::ranges::contains(growing, name))
         out.lower = std::max(out.lower, full);
     else if (name == "min_over_time")
         out.higher = std::max(out.higher, full);
     else if (name != "last_over_time" && name != "present_over_time")
         return out; // an average or a slope is the same over a shorter time
-    out.ramp = containsValue(ramping, name) ? range : Duration();
+    out.ramp = std::ranges::contains(ramping, name) ? range : Duration();
     out.missing = std::max(out.missing, full); // the series may have ended before the server started
     return out;
 }

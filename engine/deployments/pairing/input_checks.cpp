@@ -16,11 +16,11 @@ namespace {
 
 bool isStarted(const PairMember& member) { return member->site != deploy::standaloneSite; }
 
-tl::unexpected<Error> refuseUnreadFile(Error error)
+std::unexpected<Error> refuseUnreadFile(Error error)
 {
     error.kind = ErrorKind::InvalidInput;
     error.message += (error.message.ends_with('.') ? " " : ". ") + I18n::tr("Correct the file, and try again.");
-    return tl::unexpected(std::move(error));
+    return std::unexpected(std::move(error));
 }
 
 /// Fails if the servers may come from a tool that HA Lab does not read.
@@ -159,7 +159,7 @@ Status checkServers(const PairDraft& draft)
 std::string explainMissingDeployment(const deploy::DeploymentInput& input, const Error& error)
 {
     if (!input.errors.empty() && error == input.errors.front())
-        return refuseUnreadFile(error).value().toString();
+        return refuseUnreadFile(error).error().toString();
     const Status tools = input.options.deploymentName.empty() ? checkTools(input) : Status();
     return (tools ? error : tools.error()).toString();
 }

@@ -1,6 +1,5 @@
 #include "pairing/other_senders.h"
 
-#include "base/ranges.h"
 #include "base/text.h"
 #include "deploy/sources/other_tools.h"
 #include "export/review/missing_values.h"
@@ -32,7 +31,7 @@ void collectSenders(const deploy::SourceDocument& document, const yaml::Node& no
     for (const yaml::Node& item : node.items)
         collectSenders(document, item, out);
     for (const auto& [key, value] : node.members) {
-        if (containsValue(senderKeys, key.scalar))
+        if (std::ranges::contains(senderKeys, key.scalar))
             out.push_back({deploy::locationOf(key, document.location.file),
                 value.scalar + joined(value.items, ",", &yaml::Node::scalar)});
         else

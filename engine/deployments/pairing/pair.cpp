@@ -1,6 +1,5 @@
 #include "pairing/pair.h"
 
-#include "base/ranges.h"
 #include "base/text.h"
 #include "convert/selection.h"
 #include "deploy/secrets.h"
@@ -111,7 +110,7 @@ std::string describeChanges(PairDraft& draft, const std::vector<ServerKind>& add
         : I18n::tr("The patch adds a second Prometheus and a second Alertmanager.");
     if (draft.addsMachine())
         return out + " " + formatText(I18n::tr("The second machine is %1."), {draft.options().machines.back()});
-    return containsValue(added, ServerKind::Prometheus)
+    return std::ranges::contains(added, ServerKind::Prometheus)
         ? out + " " + I18n::tr("That doubles the need for disk and memory.")
         : out;
 }

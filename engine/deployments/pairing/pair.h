@@ -36,6 +36,10 @@ struct PairResult {
     std::string headline = {};
     edit::FileTexts files = {}; ///< The changed and the new files, by their names in the input.
     std::set<std::string> removedFiles = {}; ///< Only an undo removes files.
+    std::map<std::string, std::string> originalsOfCopies = {}; ///< For each new file that copies one of the user's.
+    /// The files that hold a secret of the options, by their paths in PairOptions::folder. They are no part of the
+    /// patch, and the first step of the rollout asks for each one that is missing.
+    edit::FileTexts secretFiles = {};
     LineReasons reasons = {};
     std::vector<std::string> warnings = {}; ///< What may cost a page, data or a secret. A summary shows these first.
     std::vector<std::string> notes = {}; ///< Routine facts about the patch, such as the ports that it opens.

@@ -68,7 +68,7 @@ std::string describeSingleWriter()
     return I18n::tr("Only the first Prometheus uses remote write, so that your store gets each sample once.");
 }
 
-tl::unexpected<Error> refuseSecondWriter()
+std::unexpected<Error> refuseSecondWriter()
 {
     return refuse(I18n::tr("A second Prometheus would write each sample to your remote store again. Give it a "
                            "configuration without remote write."));

@@ -16,6 +16,13 @@ namespace halab::pairing {
 /// The environment variable that tells two Prometheus servers apart, if they need that.
 inline constexpr char identityVariable[] = "PAIR_REPLICA";
 
+/// How the Alertmanagers get a secret that is in no committed file.
+struct SecretMount {
+    std::string file; ///< Where the owner keeps it, relative to PairOptions::folder.
+    std::string path; ///< Where the servers read it.
+    std::vector<RolloutAction> actions = {}; ///< What takes it from `file` to `path`.
+};
+
 class PairPlatform {
 public:
     explicit PairPlatform(PairDraft& draft)
@@ -52,6 +59,8 @@ public:
     {
         return refuseToChange(file);
     }
+    /// Lets each Alertmanager read a secret that the owner keeps as `name` in deploy::pairSecretsFolderName.
+    virtual Result<SecretMount> mountSecret(const std::string& name, const std::string& reason) = 0;
     /// Lets the servers of two machines reach each other's ports.
     virtual Status connectMachines() { return {}; }
     /// Returns the words that run a program in the container of `member`, or none if it has no container.
@@ -99,6 +108,6 @@ std::string formatArgumentItems(const PairMember& member, const std::vector<std:
 std::string findOwnWebAddress(const PairMember& member);
 std::string describeSibling();
 std::string describeSingleWriter();
-tl::unexpected<Error> refuseSecondWriter();
+std::unexpected<Error> refuseSecondWriter();
 
 } // namespace halab::pairing

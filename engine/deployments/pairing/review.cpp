@@ -3,7 +3,6 @@
 #include "base/append_unique.h"
 #include "base/edit/line_diff.h"
 #include "base/edit/yaml_nodes.h"
-#include "base/ranges.h"
 #include "base/regex.h"
 #include "base/text.h"
 #include "convert/selection.h"
@@ -20,6 +19,7 @@
 #include "pairing/other_senders.h"
 #include "pairing/shared_files.h"
 #include "redact/messages.h"
+#include "redact/secret_lines.h"
 
 #include <algorithm>
 #include <array>
@@ -42,36 +42,18 @@ bool isGeneratedFile(const deploy::DeploymentInput& input, const std::string& fi
         std::ranges::any_of(std::array{".j2", ".tmpl", ".tpl", ".template", ".in"}, hasTemplate);
 }
 
-std::string formatDiffOf(const PairDraft& draft, const std::string& file)
+std::string formatMaskedDiff(const PairDraft& draft, const std::string& file, const redact::SecretSet& known)
 {
     const auto old = draft.original().files.find(file);
-    return edit::formatUnifiedDiff(
-        file, old == draft.original().files.end() ? std::nullopt : std::optional(old->second), draft.text(file));
-}
-
-/// Returns the secrets in `files`. The `secrets` of a Compose file are only names, unlike those of `http_headers`, and
-/// so is a variable without a default.
-redact::SecretSet findSecretValues(edit::FileTexts files)
-{
-    static const Regex bareVariable = *Regex::compile(R"(=\$\{\w+(:?-|:?\?[^}]*)?\})");
-    for (auto& file : files) {
-        std::string& text = file.second;
-        text = bareVariable.replaceAll(text, "=");
-        yaml::Node root = text.find("secrets:") == std::string::npos ? yaml::Node() : yaml::parseResolvedYaml(text);
-        if (yaml::memberOf(&root, "services") == nullptr)
-            continue;
-        yaml::takeMember(root, "secrets");
-        for (yaml::Member& service : yaml::ensureMember(root, "services").members)
-            yaml::takeMember(service.value, "secrets");
-        text = yaml::formatYaml(root);
-    }
-    return redact::findSecretsInFiles(files);
+    const auto before = old == draft.original().files.end() ? std::nullopt : std::optional(old->second);
+    return redact::SecretLines(file, {before.value_or(""), draft.text(file)}, known)
+        .maskDiff(edit::formatUnifiedDiff(file, before, draft.text(file)));
 }
 
 /// Returns the first line of the servers' definitions that has a secret of the new `file`.
 SourceLocation findSecretLine(const PairDraft& draft, const std::string& file)
 {
-    const auto secrets = findSecretValues({{file, draft.text(file)}});
+    const auto secrets = redact::findSecretsInFiles({{file, draft.text(file)}});
     for (const PairMember& member : draft.members()) {
         const auto text = draft.original().files.find(member->location.file);
         if (text == draft.original().files.end())
@@ -87,27 +69,22 @@ SourceLocation findSecretLine(const PairDraft& draft, const std::string& file)
 Status reviewFiles(PairDraft& draft)
 {
     PairResult& result = draft.result();
-    const auto secrets = findSecretValues(result.files), ownSecrets = deploy::findSecrets(result.deployment);
-    const auto hide = [&](const std::string& text) { return ownSecrets.replaceIn(secrets.replaceIn(text)); };
     for (const auto& entry : result.files) {
         const std::string& file = entry.first;
         const bool isSigned = entry.second.find("\nsops:\n") != std::string::npos;
         if (isSigned || isGeneratedFile(draft.original(), file)) {
+            const auto known = deploy::findSecrets(result.deployment);
             for (const auto& changed : result.files)
-                std::ranges::move(
-                    edit::splitLines(hide(formatDiffOf(draft, changed.first))), std::back_inserter(result.manualLines));
+                std::ranges::move(edit::splitLines(formatMaskedDiff(draft, changed.first, known)),
+                    std::back_inserter(result.manualLines));
             return refuse(isSigned
                     ? I18n::tr("SOPS protects %1, so a patch would break it. Make the changes with sops.")
                     : I18n::tr("%1 is generated, so a change would not last. Change its source."),
                 {file});
         }
-        const std::string diff = formatDiffOf(draft, file);
-        if (!draft.original().files.contains(file) && !findSecretValues({entry}).empty())
+        if (!draft.original().files.contains(file) && !redact::findSecretsInFiles({entry}).empty())
             return refuseAt(findSecretLine(draft, file),
                 I18n::tr("%1 would get a copy of a secret. Move it into a variable or a file first."), {file});
-        if (const auto& url = draft.options().heartbeatUrl;
-            hide(diff) != diff || (!url.empty() && diff.find(url) != std::string::npos))
-            draft.warn(I18n::tr("The patch shows a secret in %1. Do not share it."), {file});
     }
     return {};
 }

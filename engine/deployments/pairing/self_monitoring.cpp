@@ -1,10 +1,9 @@
 // Lets the servers watch each other, and adds a heartbeat. The rules and the route are those of an export.
 
 #include "base/edit/yaml_nodes.h"
-#include "base/ranges.h"
 #include "base/regex.h"
 #include "base/text.h"
-#include "convert/assumed_files.h"
+#include "convert/translation/assumed_files.h"
 #include "deploy/paths.h"
 #include "deploy/setups.h"
 #include "export/configuration/heartbeat_routes.h"
@@ -13,6 +12,7 @@
 #include "export/configuration/second_receiver.h"
 #include "export/configuration/target_selector.h"
 #include "lint/heartbeats.h"
+#include "pairing/heartbeat_url.h"
 #include "pairing/steps.h"
 #include "promql/engine.h"
 #include "settings/alert_condition.h"
@@ -214,7 +214,7 @@ std::vector<AlertLabels> listRoutedLabels(
     for (const deploy::AlertRule& alert : setup.alerts) {
         AlertLabels labels = alert.labels;
         std::erase_if(labels, [](const auto& label) { return label.second.find("{{") != std::string::npos; });
-        if (out.size() < candidatesMax && !containsValue(out, labels) &&
+        if (out.size() < candidatesMax && !std::ranges::contains(out, labels) &&
             !lint::isHeartbeatOf(setup, promql::parseOfAnyRelease(alert.expression.value).get()))
             out.push_back(labels);
     }
@@ -226,9 +226,9 @@ std::vector<AlertLabels> listRoutedLabels(
             if (const bool namesValue =
                     matcher.type() == model::Matcher::Type::Equal || matcher.type() == model::Matcher::Type::NotEqual;
                 namesValue && !matcher.value().empty() &&
-                !containsValue(std::array{"alertname", "instance", "job"}, matcher.name()))
+                !std::ranges::contains(std::array{"alertname", "instance", "job"}, matcher.name()))
                 labels[matcher.name()] = matcher.value();
-        if (out.size() < 2 * candidatesMax && !containsValue(out, labels))
+        if (out.size() < 2 * candidatesMax && !std::ranges::contains(out, labels))
             out.push_back(labels);
     }
     return out;
@@ -301,12 +301,12 @@ Status routeFailedNotifications(PairDraft& draft, const std::string& alert)
 Status addHeartbeatRouteAndRule(PairPlatform& platform)
 {
     PairDraft& draft = platform.draft();
-    const std::string& url = draft.options().heartbeatUrl;
     const auto setup = draft.first(ServerKind::Prometheus)->prometheus.value_or(deploy::PrometheusSetup());
     const std::string alert = exports::chooseHeartbeatName(setup),
                       reason = I18n::tr("Without it, nobody notices when all servers are down.");
     const auto places = draft.configurations(ServerKind::Alertmanager);
     HALAB_TRY(places);
+    std::optional<HeartbeatAddress> address;
     for (const auto& entry : *places) {
         const YamlPlace& place = entry.first;
         const yaml::Node configuration = draft.read(place);
@@ -315,15 +315,21 @@ Status addHeartbeatRouteAndRule(PairPlatform& platform)
             draft.warn(I18n::tr("%1 already has a route, which stays as it is."), {alert});
             continue;
         }
+        if (!address) {
+            const auto provided = provideHeartbeatUrl(platform, reason);
+            HALAB_TRY(provided);
+            address = *provided;
+        }
         const exports::HeartbeatRoute route{.alert = alert,
-            .urlKey = "url",
-            .url = url,
+            .urlKey = address->key,
+            .url = address->value,
             .alertmanagerCount = draft.members(ServerKind::Alertmanager).size(),
             .knowsMatchers = exports::hasFeature(*entry.second.server, exports::PairFeature::RouteMatchers) ==
                 deploy::Tristate::Yes};
         HALAB_TRY(draft.edit(place, reason,
             [&](edit::YamlEditor& editor) { return exports::addHeartbeatRoute(editor, place.path, route); }));
     }
+    draft.reread();
     if (std::ranges::any_of(setup.alerts, [&](const deploy::AlertRule& rule) { return rule.name.value == alert; }))
         return {};
     return addRuleGroup(platform, "heartbeat", exports::formatHeartbeatRule(alert), reason);

@@ -1,6 +1,5 @@
 // Edits the command lines of the servers: their ports, their data folders and their gossip.
 
-#include "base/ranges.h"
 #include "base/text.h"
 #include "deploy/editing/source_edits.h"
 #include "export/configuration/pair_needs.h"

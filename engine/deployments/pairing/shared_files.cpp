@@ -3,6 +3,7 @@
 #include "base/text.h"
 #include "convert/selection.h"
 #include "lint/finding.h"
+#include "pairing/heartbeat_url.h"
 #include "pairing/review.h"
 
 #include <algorithm>
@@ -84,7 +85,7 @@ std::vector<lint::CheckFinding> listErrorsOf(deploy::DeploymentInput input, cons
 }
 
 /// Refuses with `harm`, which says in a sentence what would happen to the deployment `other`.
-tl::unexpected<Error> refuseSharedFile(
+std::unexpected<Error> refuseSharedFile(
     PairDraft& draft, const std::string& other, const std::string& file, const std::string& harm)
 {
     draft.result().manualLines = {
@@ -124,7 +125,8 @@ Status checkSharedFiles(PairDraft& draft)
             continue;
         HALAB_TRY(checkAddresses(draft, other, before, after));
         const bool getsRules = countAlertRules(after) > countAlertRules(before);
-        if (const std::string& url = draft.options().heartbeatUrl;
+        if (const std::string url =
+                draft.result().secretFiles.empty() ? draft.options().heartbeatUrl : heartbeatUrlFileName;
             !url.empty() && std::ranges::any_of(after, [&](const deploy::DeployedServer* server) {
                 return std::ranges::any_of(server->files,
                     [&](const deploy::ServerFile& read) { return read.document.text.find(url) != std::string::npos; });

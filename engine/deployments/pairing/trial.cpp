@@ -2,7 +2,6 @@
 
 #include "base/append_unique.h"
 #include "base/i18n.h"
-#include "base/ranges.h"
 #include "base/text.h"
 #include "convert/selection.h"
 #include "deploy/secrets.h"
@@ -14,8 +13,8 @@
 #include "pairing/pair.h"
 #include "pairing/review.h"
 #include "redact/messages.h"
-#include "rootcause/baseline_findings.h"
-#include "rootcause/judge.h"
+#include "verdict/baseline_findings.h"
+#include "verdict/judge.h"
 
 #include <algorithm>
 #include <array>
@@ -38,16 +37,16 @@ bool losesOnlyExporters(const drill::DrillFinding& finding, const drill::Scenari
 /// Returns the rows of the verdict on the files as they are today.
 std::vector<drill::VerdictRow> judgeToday(const deploy::DeploymentInput& source, const PairProgress& progress)
 {
-    const auto input = rootcause::makeDrillInput(source);
+    const auto input = verdict::makeDrillInput(source);
     if (!input)
         return {};
-    drill::Drill drill(input->cluster, optionsFor(rootcause::JudgeDepth::EachPart));
+    drill::Drill drill(input->cluster, optionsFor(verdict::JudgeDepth::EachPart));
     drill.finish({}, [&] { return progress && !progress(drill.runsDone(), drill.runs()); });
     return listVerdictRows(drill.report());
 }
 
 /// Returns the cause with the file of the line to change, and its advice.
-std::string describeCause(const rootcause::RootCause& cause, const edit::FileTexts& changedFiles)
+std::string describeCause(const verdict::RootCause& cause, const edit::FileTexts& changedFiles)
 {
     Error out{.message = cause.explanation.text + (cause.advice.empty() ? "" : " " + cause.advice), .file = {}};
     if (!cause.locations.empty()) {
@@ -59,7 +58,7 @@ std::string describeCause(const rootcause::RootCause& cause, const edit::FileTex
 
 /// Returns a refusal with the drill's `cause`, which may be nullptr, and with its repair.
 PairResult refuseWithCause(
-    const std::string& headline, const rootcause::RootCause* cause, const edit::FileTexts& changedFiles)
+    const std::string& headline, const verdict::RootCause* cause, const edit::FileTexts& changedFiles)
 {
     if (cause == nullptr)
         return {.problem = headline};
@@ -133,7 +132,7 @@ std::string describeLostAlert(const drill::DeliveryRow& row, const std::string& 
 
 /// Returns why an alert reaches nobody although nothing fails, or an empty string. Warns of lesser losses.
 std::string reviewDeliveries(
-    const rootcause::DrillInput& input, const std::vector<lint::CheckFinding>& findings, PairResult& pair)
+    const verdict::DrillInput& input, const std::vector<lint::CheckFinding>& findings, PairResult& pair)
 {
     auto deliveries = drill::surveyDeliveries(input.cluster, drill::DrillOptions().seed);
     if (!deliveries)
@@ -146,12 +145,12 @@ std::string reviewDeliveries(
                 finding.location.line = 0;
             return describeLostAlert(row, formatFinding(finding));
         }
-    const auto review = rootcause::reviewBaseline(input, findings, std::move(*deliveries));
+    const auto review = verdict::reviewBaseline(input, findings, std::move(*deliveries));
     const auto lost = std::ranges::find_if(review.deliveries, reachesNobody);
     for (const auto& [finding, cause] : review.losses) {
         if (finding.promise != DrillPromise::Notified || cause.keyword == lint::nobodyIsNotified.id)
             continue;
-        if (lost != review.deliveries.end() && containsValue(finding.alerts, lost->rules.front()))
+        if (lost != review.deliveries.end() && std::ranges::contains(finding.alerts, lost->rules.front()))
             return describeLostAlert(*lost, describeCause(cause, pair.files));
         const auto isReported = [text = cause.explanation.text](
                                     const std::string& warning) { return warning.find(text) != std::string::npos; };
@@ -195,9 +194,9 @@ std::vector<FailedPart> listSurvivedFailures(const PairResult& pair, const PairO
 /// Returns a refusal if the simulated pair loses or repeats a page. Otherwise notes in `pair` which alerts depend on
 /// one machine. A finding counts even if it is in doubt, because a missing patch does no harm.
 std::optional<PairResult> findReasonToRefuse(
-    const rootcause::DeploymentDrill& drill, const PairOptions& options, PairResult& pair)
+    const verdict::DeploymentDrill& drill, const PairOptions& options, PairResult& pair)
 {
-    const rootcause::DeploymentDrillResult result = drill.resultWithoutDoubts();
+    const verdict::DeploymentDrillResult result = drill.resultWithoutDoubts();
     const auto findingOf = [&](const drill::DrillRow& row, DrillPromise promise) {
         return row.cells.at(indexOf(promise)).findingIndex;
     };
@@ -214,7 +213,7 @@ std::optional<PairResult> findReasonToRefuse(
         if ((row.part == FailedPart::Machine || row.part == FailedPart::GossipLink) && !loss.isUnavoidable() &&
             losesOnlyExporters(loss, *drill.scenario()))
             exporterAlerts.insert(loss.alerts.begin(), loss.alerts.end());
-        else if (containsValue(survived, row.part))
+        else if (std::ranges::contains(survived, row.part))
             return refuseWithCause(
                 loss.isLossToday() && today != nullptr && today->effect == drill::FailureEffect::NoPage
                     ? I18n::tr("In a simulation, your servers lose alerts even today.")
@@ -232,15 +231,15 @@ std::optional<PairResult> findReasonToRefuse(
 }
 
 /// Judges the patched files. Returns `pair` with the verdict and its assumptions, or a refusal.
-PairResult judgePair(const deploy::DeploymentInput& today, const rootcause::DrillInput& patched, PairResult pair,
+PairResult judgePair(const deploy::DeploymentInput& today, const verdict::DrillInput& patched, PairResult pair,
     const PairOptions& options, const PairProgress& progress)
 {
-    rootcause::DeploymentDrill drill(patched, optionsFor(rootcause::JudgeDepth::EachPart));
+    verdict::DeploymentDrill drill(patched, optionsFor(verdict::JudgeDepth::EachPart));
     drill.finish({}, [&] { return progress && !progress(drill.completedRunCount(), drill.runCount()); });
     const drill::DrillReport report = drill.resultWithoutDoubts().report;
     std::vector<std::string> doubts;
     for (const drill::DrillDoubt& doubt : patched.doubts)
-        if (containsValue(doubt.promises, DrillPromise::Notified))
+        if (std::ranges::contains(doubt.promises, DrillPromise::Notified))
             appendUnique(doubts, doubt.text);
     pair.assumptions.insert(pair.assumptions.end(), patched.cluster.caveats.begin(), patched.cluster.caveats.end());
     pair.assumptions.insert(pair.assumptions.end(), doubts.begin(), doubts.end());
@@ -269,7 +268,7 @@ PairResult tryPair(
     for (const lint::CheckFinding& finding : findings)
         if (pair.files.empty() && spoilsPair(pair.deployment, finding))
             return {.problem = formatFinding(finding)};
-    const auto drilled = rootcause::makeDrillInput(changed);
+    const auto drilled = verdict::makeDrillInput(changed);
     if (const std::string loss = drilled ? reviewDeliveries(*drilled, findings, pair) : std::string(); !loss.empty())
         return {.problem = loss};
     if (drilled)

@@ -8,6 +8,7 @@
 #include "host/vocabulary.h"
 #include "host/world.h"
 #include "prometheus/rules/group.h"
+#include "tracking/event_fields.h"
 
 #include <algorithm>
 
@@ -189,8 +190,8 @@ private:
     /// it, if anything: an inhibition, a time interval or a silence.
     void onGroupFlush(const Event& flush)
     {
-        m_workDone += static_cast<std::size_t>(flush.fieldInteger("alerts")) + 4; // an empty flush is work, too
-        auto& group = m_groups[{flush.fieldText("group"), flush.fieldText("receiver")}];
+        m_workDone += static_cast<std::size_t>(field::alerts(flush)) + 4; // an empty flush is work, too
+        auto& group = m_groups[{field::group(flush), field::receiver(flush)}];
         for (const auto& [labels, route] : std::exchange(group.unflushedAlerts, {})) {
             auto reason = m_suppression.inhibitionReason(labels, flush.at);
             if (reason.empty())

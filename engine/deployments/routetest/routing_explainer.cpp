@@ -40,7 +40,7 @@ Result<std::unique_ptr<RoutingExplainer>> RoutingExplainer::load(
         return std::make_unique<RoutingExplainer>(std::move(*config), traits);
     config.error().message = redact::redactMessage(config.error().message, redact::findSecretsInFiles({{file, *text}}));
     config.error().file = file;
-    return tl::unexpected(config.error());
+    return std::unexpected(config.error());
 }
 
 RoutingExplainer::RoutingExplainer(alertmanager::Config config, const alertmanager::Traits& traits)

@@ -3,19 +3,19 @@
 #include "base/durations.h"
 #include "base/human_duration.h"
 #include "base/i18n.h"
-#include "base/ranges.h"
 #include "drill/failure_effects.h"
 #include "host/vocabulary.h"
 #include "lint/rule_table.h"
 #include "lint/server_facts.h"
-#include "rootcause/cause_detectors.h"
-#include "rootcause/repairs.h"
 #include "settings/recommended_settings.h"
 #include "settings/yaml_values.h"
+#include "tracking/event_fields.h"
+#include "verdict/cause_detectors.h"
+#include "verdict/repairs.h"
 
 #include <algorithm>
 
-namespace halab::rootcause {
+namespace halab::verdict {
 
 std::optional<RootCause> detectAlertPathCause(const FindingContext& context)
 {
@@ -41,7 +41,7 @@ std::optional<RootCause> detectAlertPathCause(const FindingContext& context)
     const bool isReceived =
         std::ranges::any_of(context.trace.eventsOfKind(kind::alertReceived, context.windowStart, context.windowEnd),
             [&](const Event* event) {
-                return containsValue(alertmanagers, event->node) && event->fieldText("status") == "firing";
+                return std::ranges::contains(alertmanagers, event->node) && field::isFiring(*event);
             });
     if (!isReceived)
         return firing.empty() ? detectNotFiring(context) : detectUndeliveredAlert(context, firing, alertmanagers);
@@ -61,8 +61,8 @@ std::optional<RootCause> detectAlertPathCause(const FindingContext& context)
         // If one Alertmanager is cut off from its receiver, the question is why no other one notified.
         const bool isSenderCutOff = std::ranges::any_of(context.finding.run.failures, [&](const auto& failure) {
             return failure.kind == drill::DrillFailure::Kind::Cut &&
-                containsValue(alertmanagers, failure.names.front()) &&
-                !containsValue(alertmanagers, failure.names.back());
+                std::ranges::contains(alertmanagers, failure.names.front()) &&
+                !std::ranges::contains(alertmanagers, failure.names.back());
         });
         const auto undelivered = isSenderCutOff ? detectUnsuppliedAlertmanager(context.windowEnd) : std::nullopt;
         return undelivered ? undelivered : detectMissingNotification(context);
@@ -135,7 +135,8 @@ std::optional<RootCause> detectNotFiring(const FindingContext& context)
     const NodeNameList survivors = context.survivors(deploy::ServerKind::Prometheus);
     if (alert == nullptr || alert->servers.empty())
         return std::nullopt;
-    if (std::ranges::none_of(survivors, [&](const std::string& node) { return containsValue(alert->servers, node); }))
+    if (std::ranges::none_of(
+            survivors, [&](const std::string& node) { return std::ranges::contains(alert->servers, node); }))
         return detectMissingRuleOrTarget(context, survivors.front(), *alert);
     for (const auto detector : {detectPrometheusRestart, detectSlowReplica, detectLongIntervals})
         if (auto out = detector(context))
@@ -156,7 +157,7 @@ std::optional<RootCause> detectPrometheusRestart(const FindingContext& context)
         return std::nullopt;
     const NodeNameList survivors = context.survivors(deploy::ServerKind::Prometheus);
     for (const std::string& node : survivors)
-        if (!containsValue(alert->servers, node) && alert->servers.size() == 1)
+        if (!std::ranges::contains(alert->servers, node) && alert->servers.size() == 1)
             return detectMissingRuleOrTarget(context, node, *alert);
     if (context.nodes(deploy::ServerKind::Prometheus).size() == 1)
         return detectNoSurvivor(context, deploy::ServerKind::Prometheus);
@@ -207,7 +208,8 @@ std::optional<RootCause> detectMissingRuleOrTarget(
     const auto isSharedJob = [&](const deploy::ScrapeJob& job) {
         return findScrapeJob(owner, job.name.value) != nullptr;
     };
-    if (!containsValue(context.view.groupOf(owner).servers, &server) && !std::ranges::all_of(setup.jobs, isSharedJob)) {
+    if (!std::ranges::contains(context.view.groupOf(owner).servers, &server) &&
+        !std::ranges::all_of(setup.jobs, isSharedJob)) {
         RootCause out{.keyword = "single",
             .explanation = lint::formatMessage(I18n::tr("Only %1 can fire %2. %3 has other jobs, so it is no replica."),
                 owners, alert.name, lint::asSubject(node)),
@@ -334,7 +336,7 @@ std::optional<RootCause> detectBlockedSending(const FindingContext& context)
         const Duration begin = TraceQuery::timeOf(*post),
                        end = completedAt.contains(post->id) ? completedAt[post->id] : context.windowEnd;
         const auto isToOtherAlertmanager = [&](const Event* event) {
-            return event->node == post->node && event->fieldText("to") != post->fieldText("to");
+            return event->node == post->node && field::to(*event) != field::to(*post);
         };
         const auto isMeanwhile = [&](const Event* event) {
             return isToOtherAlertmanager(event) && event->at > post->at && TraceQuery::timeOf(*event) < end;
@@ -347,7 +349,7 @@ std::optional<RootCause> detectBlockedSending(const FindingContext& context)
                 I18n::tr("%1 waits %2 for an answer from %3. Meanwhile it sends no alerts to the other "
                          "Alertmanagers."),
                 lint::asSubject(post->node), formatHumanDuration(std::chrono::round<std::chrono::seconds>(end - begin)),
-                lint::asSubject(post->fieldText("to"))),
+                lint::asSubject(field::to(*post))),
             .advice = I18n::tr("Keep the timeout below alertmanagers at 10s.")};
         resetSendTimeouts(context, out);
         return out;
@@ -360,7 +362,7 @@ std::optional<RootCause> detectUndeliveredAlert(
 {
     const auto firstPost = [&](std::string_view kind, const NodeNameList& to) -> const Event* {
         for (const Event* event : context.trace.eventsOfKind(kind, context.windowStart, context.windowEnd))
-            if (containsValue(firing, event->node) && containsValue(to, event->fieldText("to")))
+            if (std::ranges::contains(firing, event->node) && std::ranges::contains(to, field::to(*event)))
                 return event;
         return nullptr;
     };
@@ -372,7 +374,7 @@ std::optional<RootCause> detectUndeliveredAlert(
             addCheckFinding(context, refused, {finding.rule});
             return refused;
         }
-    const auto isFromNode = [&](const Event* event) { return event->fieldText("from") == node; };
+    const auto isFromNode = [&](const Event* event) { return field::from(*event) == node; };
     const bool wasReceived = std::ranges::any_of(context.trace.eventsOfKind(kind::alertReceived), isFromNode);
     NodeNameList balancers;
     for (const lab::NodeSpec& spec : context.input.cluster.nodes)
@@ -398,9 +400,8 @@ std::optional<RootCause> detectUndeliveredAlert(
         addCheckFinding(context, out, {lint::alertsThroughLoadBalancer.id});
     } else if (failedPost != nullptr) {
         out = {.keyword = "alerts-not-taken",
-            .explanation =
-                lint::formatMessage(I18n::tr("%1 cannot deliver alerts to %2: %3."), lint::asSubject(failedPost->node),
-                    lint::asSubject(failedPost->fieldText("to")), failedPost->fieldText("error")),
+            .explanation = lint::formatMessage(I18n::tr("%1 cannot deliver alerts to %2: %3."),
+                lint::asSubject(failedPost->node), lint::asSubject(field::to(*failedPost)), field::error(*failedPost)),
             .advice = I18n::tr("Let each Prometheus reach at least two Alertmanagers.")};
         addCheckFinding(context, out,
             {lint::gossipPortAsTarget.id, lint::pathPrefixMissing.id, lint::alertApiVersionRejected.id,
@@ -424,7 +425,7 @@ std::optional<RootCause> detectRelabelDrop(const FindingContext& context, const 
     const Event* fired = context.trace.lastEvent(node, {kind::alertFiring}, context.windowEnd);
     if (fired == nullptr || !server.prometheus)
         return std::nullopt;
-    model::Labels labels = TraceQuery::parseLabels(fired->fieldText("labels"));
+    model::Labels labels = TraceQuery::parseLabels(field::labels(*fired));
     for (const auto& [name, value] : lint::externalLabelsOf(server).value_or(std::map<std::string, std::string>()))
         if (!labels.has(name))
             labels.set(name, value);
@@ -440,7 +441,7 @@ std::optional<RootCause> detectRelabelDrop(const FindingContext& context, const 
                 continue;
             RootCause out{.keyword = "alert-dropped",
                 .explanation = lint::formatMessage(I18n::tr("%1 fires %2, but its alert relabelling drops the alert."),
-                    lint::asSubject(node), fired->fieldText("alertname")),
+                    lint::asSubject(node), field::alertName(*fired)),
                 .advice = I18n::tr("Let every replica send all its alerts. Alertmanager merges equal ones.")};
             removeListItem(context, out, deploy::locationOf(list->items[i], map.file));
             return out;
@@ -450,4 +451,4 @@ std::optional<RootCause> detectRelabelDrop(const FindingContext& context, const 
     return std::nullopt;
 }
 
-} // namespace halab::rootcause
+} // namespace halab::verdict

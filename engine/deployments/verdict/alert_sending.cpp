@@ -11,19 +11,15 @@
 #include "host/vocabulary.h"
 #include "lint/rule_table.h"
 #include "lint/server_facts.h"
-#include "rootcause/cause_detectors.h"
-#include "rootcause/repairs.h"
+#include "tracking/event_fields.h"
+#include "verdict/cause_detectors.h"
+#include "verdict/repairs.h"
 
 #include <algorithm>
 
-namespace halab::rootcause {
+namespace halab::verdict {
 
 namespace {
-
-Duration peerWaitOf(const Event& event)
-{
-    return std::chrono::round<Duration>(std::chrono::duration<double>(event.fieldNumber("wait")));
-}
 
 /// Makes `cause` suggest this --cluster.peer-timeout.
 void suggestPeerTimeout(const FindingContext& context, RootCause& cause, Duration timeout)
@@ -34,7 +30,8 @@ void suggestPeerTimeout(const FindingContext& context, RootCause& cause, Duratio
 }
 
 /// Makes `cause` suggest this group_interval for the routes to the finding's receiver.
-void suggestGroupInterval(const FindingContext& context, RootCause& cause, const std::string& node, Duration interval)
+void suggestGroupInterval(const FindingContext& context, RootCause& cause, const std::string& node,
+    const std::string& receiver, Duration interval)
 {
     for (const deploy::DeployedRoute* route : context.matchingRoutes(node))
         addLocation(context, cause, route->groupIntervalLocation);
@@ -43,7 +40,7 @@ void suggestGroupInterval(const FindingContext& context, RootCause& cause, const
         {{.scope = SettingChange::Scope::Route,
             .key = "group_interval",
             .value = formatDuration(interval),
-            .subject = context.finding.receiver}});
+            .subject = receiver}});
 }
 
 RootCause makeRoutesDifferCause(lint::FindingMessage explanation)
@@ -67,13 +64,13 @@ std::optional<RootCause> detectOtherDestination(const FindingContext& context)
     for (const Event* sent : context.receiverEvents(kind::notificationSent, context.windowStart))
         for (const std::string& node : context.nodes(deploy::ServerKind::Alertmanager)) {
             const auto* used = context.integration(*sent);
-            const auto* other = context.integration(node, sent->fieldText("receiver"), sent->fieldText("integration"));
+            const auto* other = context.integration(node, field::receiver(*sent), field::integration(*sent));
             if (used == nullptr || other == nullptr || used->destination == other->destination)
                 continue;
             RootCause out = makeRoutesDifferCause(
                 lint::formatMessage(I18n::tr("%1 and %2 have different addresses for the receiver %3. %1 notifies "
                                              "only its own."),
-                    lint::asSubject(sent->node), lint::asSubject(node), sent->fieldText("receiver")));
+                    lint::asSubject(sent->node), lint::asSubject(node), field::receiver(*sent)));
             out.isInConfiguration = true;
             for (const deploy::DeployedIntegration* integration : {used, other})
                 addLocation(context, out,
@@ -92,7 +89,7 @@ std::optional<RootCause> detectLostRelay(const FindingContext& context)
         return std::nullopt;
     const Event& failure = *failed.front();
     const auto* node = drill::nodeNamed(context.scenario.cluster,
-        context.finding.receiverNode.empty() ? failure.fieldText("to") : context.finding.receiverNode);
+        context.finding.receiverNode.empty() ? field::to(failure) : context.finding.receiverNode);
     if (node == nullptr || !context.trace.isUnavailable(node->name, context.windowEnd))
         return std::nullopt;
     const bool isProxy = context.scenario.cluster.proxiedReceivers.contains(node->name);
@@ -101,7 +98,7 @@ std::optional<RootCause> detectLostRelay(const FindingContext& context)
                 ? I18n::tr(
                       "The proxy for the receiver %1 runs on %3. %2 tries to notify through it, and gets no answer.")
                 : I18n::tr("The receiver %1 runs on %3. %2 tries to notify it, and gets no answer."),
-            failure.fieldText("receiver"), lint::asSubject(failure.node), node->machine),
+            field::receiver(failure), lint::asSubject(failure.node), node->machine),
         .advice = I18n::tr("Run this service on each machine, and let each Alertmanager use its own. Or run it away "
                            "from the monitoring.")};
     if (const auto proxy = context.locationOfKey(failure.node, {"global", "http_config", "proxy_url"});
@@ -119,10 +116,10 @@ std::optional<RootCause> detectMissingNotification(const FindingContext& context
         return out;
     if (const auto failed = context.receiverEvents(kind::notificationFailed, context.windowStart); !failed.empty()) {
         const Event& failure = *failed.front();
-        const std::string receiver = failure.fieldText("receiver");
+        const std::string receiver = field::receiver(failure);
         RootCause out{.keyword = "receiver-not-reached",
             .explanation = lint::formatMessage(I18n::tr("%1 cannot notify the receiver %2: %3."),
-                lint::asSubject(failure.node), receiver, failure.fieldText("error"))};
+                lint::asSubject(failure.node), receiver, field::error(failure))};
         if (context.nodes(deploy::ServerKind::Alertmanager).size() == 1 && !context.finding.run.failures.empty()) {
             out.advice =
                 I18n::tr("Run a second Alertmanager on another machine. It notifies when the first one cannot.");
@@ -144,7 +141,7 @@ std::optional<RootCause> detectMissingNotification(const FindingContext& context
     for (const Event* decision : decisions) {
         if (decision->reason == reason::noIntegrations &&
             std::ranges::any_of(context.matchingRoutes(decision->node), [&](const deploy::DeployedRoute* route) {
-                return route->receiver.value == decision->fieldText("receiver");
+                return route->receiver.value == field::receiver(*decision);
             }))
             return makeEmptyReceiverCause(context, *decision);
         if (decision->reason != reason::inhibited && decision->reason != reason::timeMuted &&
@@ -174,7 +171,7 @@ std::optional<RootCause> detectMissingNotification(const FindingContext& context
         return std::nullopt;
     RootCause out =
         makeRoutesDifferCause(lint::formatMessage(I18n::tr("%1 has the alert, but routes it to %2 and not to %3."),
-            lint::asSubject((*other)->node), (*other)->fieldText("receiver"), context.finding.receiver));
+            lint::asSubject((*other)->node), field::receiver(**other), context.finding.receiver));
     if (addCheckFinding(context, out, {lint::alertmanagerConfigsDiffer.id}) == nullptr)
         return detectLabelMismatch(context);
     return out;
@@ -183,11 +180,11 @@ std::optional<RootCause> detectMissingNotification(const FindingContext& context
 RootCause makeEmptyReceiverCause(const FindingContext& context, const Event& decision)
 {
     const Event& alert = *context.trace.eventsOfKind(kind::alertReceived).front();
-    const std::string name = alert.fieldText("alertname");
+    const std::string name = field::alertName(alert);
     RootCause out{.keyword = "routed-to-nobody",
         .explanation =
             lint::formatMessage(I18n::tr("%1 fires, but its route leads to the receiver %2, which notifies nobody."),
-                name, decision.fieldText("receiver")),
+                name, field::receiver(decision)),
         .advice =
             I18n::tr("Route the alert to a receiver that notifies somebody, or give it the labels of such a route.")};
     for (const deploy::DeployedRoute* route : context.matchingRoutes(decision.node))
@@ -195,11 +192,24 @@ RootCause makeEmptyReceiverCause(const FindingContext& context, const Event& dec
     if (context.finding.promise == drill::DrillPromise::Noticed)
         raiseSeverity(context, out, name);
     const auto& setup = context.server(decision.node).alertmanager;
-    if (out.repair || !setup || setup->route.receiver.value != decision.fieldText("receiver") ||
+    if (out.repair || !setup || setup->route.receiver.value != field::receiver(decision) ||
         lint::isDiscardReceiverName(setup->route.receiver.value))
         return out;
     if (const std::string receiver = replaceDefaultReceiver(context, out, decision.node); !receiver.empty())
         out.advice = formatText(I18n::tr("Choose a default receiver that notifies somebody, such as %1."), {receiver});
+    return out;
+}
+
+RootCause makeSharedGroupCause(const FindingContext& context, const std::string& node,
+    const deploy::DeployedRoute& route, const std::string& alertName)
+{
+    RootCause out{.keyword = "shared-group",
+        .explanation = lint::formatMessage(
+            I18n::tr("%1 joins a group that has just notified, so it waits for group_interval (%2)."), alertName,
+            formatHumanDuration(std::chrono::round<std::chrono::seconds>(route.groupInterval))),
+        .advice = I18n::tr("Use a shorter group_interval.")};
+    addLocation(context, out, route.groupIntervalLocation);
+    suggestGroupInterval(context, out, node, route.receiver.value, std::chrono::minutes{1});
     return out;
 }
 
@@ -209,20 +219,21 @@ std::optional<RootCause> detectLateNotification(const FindingContext& context)
     const auto sent =
         context.receiverEvents(kind::notificationSent, alert == nullptr ? context.windowStart : alert->startsAt);
     const auto late = std::ranges::find_if(sent, [&](const Event* event) {
-        const auto names = splitAt(event->fieldText("firing_names"), ',');
+        const auto names = field::firingNames(*event);
         return alert != nullptr && std::ranges::find(names, alert->name) != names.end();
     });
     if (late == sent.end())
         return std::nullopt;
     const std::string& node = (*late)->node;
     for (const Event* wait : context.receiverEvents(kind::notifyWait)) {
-        if (wait->node != node || wait->at > (*late)->at || peerWaitOf(*wait) <= 2 * alertmanager::defaultPeerTimeout ||
-            wait->at + peerWaitOf(*wait) + alertmanager::defaultPeerTimeout < (*late)->at)
+        if (wait->node != node || wait->at > (*late)->at ||
+            field::wait(*wait) <= 2 * alertmanager::defaultPeerTimeout ||
+            wait->at + field::wait(*wait) + alertmanager::defaultPeerTimeout < (*late)->at)
             continue;
         RootCause out{.keyword = "peer-timeout-long",
             .explanation = lint::formatMessage(I18n::tr("%1 waits %2 for the peers before it to notify first."),
                 lint::asSubject(node),
-                formatHumanDuration(std::chrono::round<std::chrono::seconds>(peerWaitOf(*wait)))),
+                formatHumanDuration(std::chrono::round<std::chrono::seconds>(field::wait(*wait)))),
             .advice = I18n::tr("Use a shorter --cluster.peer-timeout. The default is 15s.")};
         suggestPeerTimeout(context, out, alertmanager::defaultPeerTimeout);
         return out;
@@ -230,16 +241,8 @@ std::optional<RootCause> detectLateNotification(const FindingContext& context)
     for (const deploy::DeployedRoute* route : context.matchingRoutes(node)) {
         if (route->receiver.value != context.finding.receiver)
             continue;
-        if ((*late)->reason == reason::newAlerts) {
-            RootCause out{.keyword = "shared-group",
-                .explanation = lint::formatMessage(
-                    I18n::tr("%1 joins a group that has just notified, so it waits for group_interval (%2)."),
-                    alert->name, formatHumanDuration(std::chrono::round<std::chrono::seconds>(route->groupInterval))),
-                .advice = I18n::tr("Use a shorter group_interval.")};
-            addLocation(context, out, route->groupIntervalLocation);
-            suggestGroupInterval(context, out, node, std::chrono::minutes{1});
-            return out;
-        }
+        if ((*late)->reason == reason::newAlerts)
+            return makeSharedGroupCause(context, node, *route, alert->name);
         for (const std::string& other : context.nodes(deploy::ServerKind::Alertmanager))
             for (const deploy::DeployedRoute* otherRoute : context.matchingRoutes(other))
                 if (otherRoute->receiver.value == context.finding.receiver &&
@@ -298,7 +301,7 @@ std::optional<RootCause> detectDuplicateNotification(const FindingContext& conte
     } else if (info->name == lint::peerWaitExceedsGroupInterval.id) {
         const auto memberCount = std::ssize(context.nodes(deploy::ServerKind::Alertmanager));
         out.checkRules.push_back(lint::peerWaitExceedsGroupInterval.id);
-        suggestGroupInterval(context, out, sender,
+        suggestGroupInterval(context, out, sender, context.finding.receiver,
             std::chrono::ceil<std::chrono::minutes>(memberCount * timeout.value_or(alertmanager::defaultPeerTimeout)));
     }
     return out;
@@ -322,13 +325,14 @@ std::optional<RootCause> detectReceiverTimeout(const FindingContext& context)
             .explanation = lint::formatMessage(
                 I18n::tr("%1 gives up on the receiver %2 after %3, and sends the notification again. The "
                          "receiver gets each attempt."),
-                lint::asSubject(failed->node), failed->fieldText("receiver"),
+                lint::asSubject(failed->node), field::receiver(*failed),
                 formatHumanDuration(std::chrono::round<std::chrono::seconds>(waited))),
             .advice = integration->timeout ? I18n::tr("Give the receiver more time with a longer timeout.")
                                            : I18n::tr("Give the receiver more time with a longer group_interval.")};
         raiseReceiverTimeout(context, out, *failed);
         if (!integration->timeout)
-            suggestGroupInterval(context, out, failed->node, alertmanager::defaultGroupInterval);
+            suggestGroupInterval(
+                context, out, failed->node, context.finding.receiver, alertmanager::defaultGroupInterval);
         return out;
     }
     return std::nullopt;
@@ -339,24 +343,24 @@ std::optional<RootCause> detectLabelMismatch(const FindingContext& context)
     const auto received =
         context.testAlert() == nullptr ? TraceEventPointers() : context.trace.eventsOfKind(kind::alertReceived);
     const auto other = std::ranges::find_if(received, [&](const Event* event) {
-        return event->fieldText("from") != received.front()->fieldText("from") &&
-            event->fieldText("labels") != received.front()->fieldText("labels");
+        return field::from(*event) != field::from(*received.front()) &&
+            field::labels(*event) != field::labels(*received.front());
     });
     if (other == received.end())
         return std::nullopt;
-    const auto firstLabels = TraceQuery::parseLabels(received.front()->fieldText("labels"));
-    const auto otherLabels = TraceQuery::parseLabels((*other)->fieldText("labels"));
+    const auto firstLabels = TraceQuery::parseLabels(field::labels(*received.front()));
+    const auto otherLabels = TraceQuery::parseLabels(field::labels(**other));
     std::set<std::string> names;
     for (const model::Labels& labels : {firstLabels, otherLabels})
         for (const auto& label : labels)
             if (firstLabels.get(label.first) != otherLabels.get(label.first))
                 names.emplace(label.first);
-    const std::string node = (*other)->fieldText("from");
+    const std::string node = field::from(**other);
     RootCause out{.keyword = "labels-differ",
         .explanation = lint::formatMessage(
             I18n::tr("%1 and %2 send the alert with different values of %3. For Alertmanager these are two "
                      "alerts, which begin and end separately."),
-            lint::asSubject(received.front()->fieldText("from")), lint::asSubject(node), joined(names)),
+            lint::asSubject(field::from(*received.front())), lint::asSubject(node), joined(names)),
         .advice = I18n::tr("Let all replicas send the same labels.")};
     addCheckFinding(context, out, {lint::replicaLabelInAlerts.id});
     dropAlertLabels(context, out, names);
@@ -445,4 +449,4 @@ std::optional<RootCause> detectDataLoss(const FindingContext& context, deploy::S
     return out;
 }
 
-} // namespace halab::rootcause
+} // namespace halab::verdict

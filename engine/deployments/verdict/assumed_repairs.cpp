@@ -1,4 +1,4 @@
-#include "rootcause/assumed_repairs.h"
+#include "verdict/assumed_repairs.h"
 
 #include "base/edit/yaml_nodes.h"
 #include "base/i18n.h"
@@ -14,7 +14,7 @@
 #include <tuple>
 #include <utility>
 
-namespace halab::rootcause {
+namespace halab::verdict {
 
 namespace {
 
@@ -111,4 +111,4 @@ DrillCluster withAssumedRepairs(DrillCluster cluster, const std::vector<AssumedR
     return cluster;
 }
 
-} // namespace halab::rootcause
+} // namespace halab::verdict

@@ -3,14 +3,14 @@
 // Lets a drill try failures on a deployment that notifies nobody. The fault remains the first finding, and the failures
 // are tried on a copy in which it is repaired.
 
-#include "rootcause/baseline_findings.h"
+#include "verdict/baseline_findings.h"
 
 #include <cstdint>
 #include <functional>
 #include <optional>
 #include <vector>
 
-namespace halab::rootcause {
+namespace halab::verdict {
 
 enum class AssumedRepair { ConnectAlertmanagers, UseDefaultTemplates };
 
@@ -29,4 +29,4 @@ std::optional<RepairedBaseline> findAssumedRepairs(const DrillInput& input,
 /// Returns `cluster` with the repairs applied, and with a caveat for each.
 drill::DrillCluster withAssumedRepairs(drill::DrillCluster cluster, const std::vector<AssumedRepair>& repairs);
 
-} // namespace halab::rootcause
+} // namespace halab::verdict

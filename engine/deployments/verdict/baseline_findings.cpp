@@ -1,25 +1,24 @@
-#include "rootcause/baseline_findings.h"
+#include "verdict/baseline_findings.h"
 
 #include "base/append_unique.h"
 #include "base/i18n.h"
-#include "base/ranges.h"
 #include "base/regex.h"
 #include "base/text.h"
 #include "base/url.h"
-#include "convert/rejected_settings.h"
+#include "convert/translation/rejected_settings.h"
 #include "drill/summary.h"
 #include "drill/texts.h"
 #include "lint/rule_table.h"
 #include "lint/rules/sending.h"
 #include "lint/server_facts.h"
-#include "rootcause/repairs.h"
+#include "verdict/repairs.h"
 
 #include <algorithm>
 #include <iterator>
 #include <set>
 #include <utility>
 
-namespace halab::rootcause {
+namespace halab::verdict {
 
 namespace {
 
@@ -324,7 +323,7 @@ void addBaselineLosses(
         finding.run = report.rows.front().firstRun;
         finding.story = {{.text = finding.headline, .isViolation = true}};
         const auto alert = std::ranges::find_if(
-            scenario.alerts, [&](const auto& test) { return containsValue(finding.alerts, test.name); });
+            scenario.alerts, [&](const auto& test) { return std::ranges::contains(finding.alerts, test.name); });
         if (alert != scenario.alerts.end())
             finding.alertIndex = static_cast<std::size_t>(alert - scenario.alerts.begin());
     }
@@ -337,4 +336,4 @@ void addBaselineLosses(
     drill::summarizeReport(report);
 }
 
-} // namespace halab::rootcause
+} // namespace halab::verdict

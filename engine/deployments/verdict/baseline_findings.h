@@ -3,11 +3,11 @@
 // Finds the alerts that are lost without any failure. Combines the delivery survey with the findings of `halab check`,
 // which also knows the rules and hours that no simulation shows.
 
-#include "rootcause/deployment_drill.h"
+#include "verdict/deployment_drill.h"
 
 #include <vector>
 
-namespace halab::rootcause {
+namespace halab::verdict {
 
 struct BaselineLoss {
     drill::DrillFinding finding;
@@ -27,4 +27,4 @@ BaselineReview reviewBaseline(const DrillInput& input, const std::vector<lint::C
 void addBaselineLosses(
     const std::vector<BaselineLoss>& losses, const drill::Scenario& scenario, DeploymentDrillResult& result);
 
-} // namespace halab::rootcause
+} // namespace halab::verdict

@@ -5,7 +5,7 @@
 
 #include "lint/finding.h"
 #include "lint/finding_message.h"
-#include "rootcause/setting_changes.h"
+#include "verdict/setting_changes.h"
 
 #include <cstddef>
 #include <optional>
@@ -13,7 +13,7 @@
 #include <string_view>
 #include <vector>
 
-namespace halab::rootcause {
+namespace halab::verdict {
 
 /// A suggested change, and the result of repeating the drill with it.
 struct DrillRepair {
@@ -61,4 +61,4 @@ struct RootCause {
     bool isAdviceProven() const { return repair && repair->isEffective; }
 };
 
-} // namespace halab::rootcause
+} // namespace halab::verdict

@@ -2,12 +2,12 @@
 
 // The detectors that findRootCause() tries. Each returns std::nullopt unless the trace shows its cause.
 
-#include "rootcause/cause.h"
-#include "rootcause/finding_context.h"
+#include "verdict/cause.h"
+#include "verdict/finding_context.h"
 
 #include <optional>
 
-namespace halab::rootcause {
+namespace halab::verdict {
 
 // Causes on the path of an alert that was lost, late or wrongly resolved (alert_path_detectors.cpp).
 /// Finds the root cause of an alert that was lost, late or wrongly resolved. Determines where the alert got stuck on
@@ -63,16 +63,19 @@ std::optional<RootCause> detectDataLoss(const FindingContext& context, deploy::S
 /// Builds the root cause which says that gossip did not reach the Alertmanager `node`. `isPartitioned` means that
 /// `node` does not see all of its peers.
 RootCause makeGossipCause(const FindingContext& context, const std::string& node, bool isPartitioned);
+/// Builds the root cause which says that an alert waits for the group_interval of `route` on the Alertmanager `node`.
+RootCause makeSharedGroupCause(const FindingContext& context, const std::string& node,
+    const deploy::DeployedRoute& route, const std::string& alertName);
 /// Builds the root cause which says that the alert was routed to a receiver without integrations.
 RootCause makeEmptyReceiverCause(const FindingContext& context, const Event& decision);
 
 // Causes of a failure for which no alert fires (unnoticed.cpp).
 /// Explains why no alert fired to report the failure that the drill injected.
 std::optional<RootCause> detectUnnoticedFailure(const FindingContext& context);
-/// Detects an alert that stays pending for so long that its notification cannot arrive in time.
+/// Detects an alert that stays pending, or waits in its group, for so long that its notification cannot arrive in time.
 std::optional<RootCause> detectLateFailureAlert(const FindingContext& context);
 /// Builds the root cause which says that an alerting rule is missing. A server observed the injected failure in the
 /// event `symptom`, but no rule alerts on that symptom.
 RootCause makeMissingRuleCause(const FindingContext& context, const Event& symptom);
 
-} // namespace halab::rootcause
+} // namespace halab::verdict

@@ -1,11 +1,11 @@
-#include "rootcause/cause_edits.h"
+#include "verdict/cause_edits.h"
 
 #include "base/text.h"
 #include "lint/advice.h"
 
 #include <algorithm>
 
-namespace halab::rootcause {
+namespace halab::verdict {
 
 void addEdit(RootCause& cause, std::optional<edit::TextEdit> edit)
 {
@@ -72,4 +72,4 @@ void useAdviceOfRule(
         cause.advice = std::move(advice);
 }
 
-} // namespace halab::rootcause
+} // namespace halab::verdict

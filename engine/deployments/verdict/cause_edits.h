@@ -4,12 +4,12 @@
 // these functions, which know nothing about a particular cause.
 
 #include "lint/rule.h"
-#include "rootcause/cause.h"
-#include "rootcause/finding_context.h"
+#include "verdict/cause.h"
+#include "verdict/finding_context.h"
 
 #include <optional>
 
-namespace halab::rootcause {
+namespace halab::verdict {
 
 /// Adds `edit`, if there is one, to the repair that `cause` suggests.
 void addEdit(RootCause& cause, std::optional<edit::TextEdit> edit);
@@ -35,4 +35,4 @@ void trySettings(RootCause& cause, std::vector<SettingChange> settings);
 void setFlag(const FindingContext& context, RootCause& cause, deploy::ServerKind kind, std::string_view flag,
     const std::string& value);
 
-} // namespace halab::rootcause
+} // namespace halab::verdict

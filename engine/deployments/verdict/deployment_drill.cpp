@@ -1,9 +1,8 @@
-#include "rootcause/deployment_drill.h"
+#include "verdict/deployment_drill.h"
 
 #include "base/durations.h"
 #include "base/edit/text_edit.h"
 #include "base/i18n.h"
-#include "base/ranges.h"
 #include "base/text.h"
 #include "deploy/secrets.h"
 #include "drill/delivery_survey.h"
@@ -11,15 +10,15 @@
 #include "lint/linter.h"
 #include "lint/server_facts.h"
 #include "redact/messages.h"
-#include "rootcause/assumed_repairs.h"
-#include "rootcause/baseline_findings.h"
-#include "rootcause/doubts.h"
-#include "rootcause/root_cause.h"
+#include "verdict/assumed_repairs.h"
+#include "verdict/baseline_findings.h"
+#include "verdict/doubts.h"
+#include "verdict/root_cause.h"
 
 #include <algorithm>
 #include <utility>
 
-namespace halab::rootcause {
+namespace halab::verdict {
 
 namespace {
 
@@ -164,14 +163,14 @@ void DeploymentDrill::State::surveyBaseline()
     ownInput.deployment = input.checkedDeployment();
     m_checkFindings = lint::checkDeployment(ownInput);
     m_baseline.emplace();
-    if (!m_options.promises.empty() && !containsValue(m_options.promises, drill::DrillPromise::Notified))
+    if (!m_options.promises.empty() && !std::ranges::contains(m_options.promises, drill::DrillPromise::Notified))
         return;
     // If the servers do not start, the drill reports that.
     if (auto deliveries = drill::surveyDeliveries(input.cluster, m_options.seed, isCancelled))
         m_baseline = reviewBaseline(input, m_checkFindings, std::move(*deliveries));
     if (!m_options.promises.empty()) // Keep only the requested promises.
         std::erase_if(m_baseline->losses,
-            [&](const BaselineLoss& loss) { return !containsValue(m_options.promises, loss.finding.promise); });
+            [&](const BaselineLoss& loss) { return !std::ranges::contains(m_options.promises, loss.finding.promise); });
 }
 
 void DeploymentDrill::State::analyzeFinding(std::size_t findingIndex)
@@ -382,4 +381,4 @@ std::shared_ptr<const drill::Scenario> DeploymentDrill::scenario() const
 }
 const DrillInput& DeploymentDrill::input() const { return m_state->input; }
 
-} // namespace halab::rootcause
+} // namespace halab::verdict

@@ -8,15 +8,15 @@
 //     const DeploymentDrillResult result = drill.result();
 
 #include "drill/drill.h"
-#include "rootcause/cause.h"
-#include "rootcause/drill_input.h"
+#include "verdict/cause.h"
+#include "verdict/drill_input.h"
 
 #include <cstddef>
 #include <functional>
 #include <memory>
 #include <vector>
 
-namespace halab::rootcause {
+namespace halab::verdict {
 
 struct DeploymentDrillResult {
     drill::DrillReport report;
@@ -61,4 +61,4 @@ private:
     std::unique_ptr<State> m_state;
 };
 
-} // namespace halab::rootcause
+} // namespace halab::verdict

@@ -1,13 +1,12 @@
-#include "rootcause/doubts.h"
+#include "verdict/doubts.h"
 
 #include "base/i18n.h"
-#include "base/ranges.h"
 #include "drill/summary.h"
 #include "explain/cause_catalog.h"
+#include "lint/files/unchecked_settings.h"
+#include "lint/network/service_addresses.h"
 #include "lint/rule_table.h"
 #include "lint/server_facts.h"
-#include "lint/service_addresses.h"
-#include "lint/unchecked_settings.h"
 
 #include <algorithm>
 #include <map>
@@ -15,7 +14,7 @@
 #include <tuple>
 #include <utility>
 
-namespace halab::rootcause {
+namespace halab::verdict {
 
 namespace {
 
@@ -28,14 +27,14 @@ bool isConfirmedByCheck(
     const auto isAboutCause = [&](const lint::CheckFinding& finding) {
         const auto namesServer = [&](const std::string& node) {
             const auto server = input.serverNameByNode.find(node);
-            return server != input.serverNameByNode.end() && containsValue(finding.servers, server->second);
+            return server != input.serverNameByNode.end() && std::ranges::contains(finding.servers, server->second);
         };
         return finding.servers.empty() || std::ranges::any_of(cause.explanation.subjects, namesServer) ||
             std::ranges::count(cause.locations, finding.location, &QuotedLocation::location) > 0;
     };
     return std::ranges::any_of(checkFindings, [&](const lint::CheckFinding& finding) {
         const bool hasRule = finding.rule == explain::canonicalCauseName(cause.keyword) ||
-            containsValue(cause.checkRules, std::string_view(finding.rule));
+            std::ranges::contains(cause.checkRules, std::string_view(finding.rule));
         return hasRule && !finding.restsOnGuess && isAboutCause(finding);
     });
 }
@@ -43,7 +42,9 @@ bool isConfirmedByCheck(
 bool involvesInventedNode(const DrillInput& input, const DrillFinding& finding)
 {
     return std::ranges::any_of(input.cluster.nodes, [&](const lab::NodeSpec& node) {
-        const auto fails = [&](const drill::DrillFailure& failure) { return containsValue(failure.names, node.name); };
+        const auto fails = [&](const drill::DrillFailure& failure) {
+            return std::ranges::contains(failure.names, node.name);
+        };
         return node.isInvented && (finding.sender == node.name || std::ranges::any_of(finding.run.failures, fails));
     });
 }
@@ -215,7 +216,7 @@ void applyDoubts(
     rankDoubts(report.doubts);
     const auto isInDoubt = [&](drill::DrillPromise promise) {
         return std::ranges::any_of(
-            report.doubts, [&](const DrillDoubt& doubt) { return containsValue(doubt.promises, promise); });
+            report.doubts, [&](const DrillDoubt& doubt) { return std::ranges::contains(doubt.promises, promise); });
     };
     std::vector<bool> isWithheld(report.findings.size());
     for (std::size_t i = 0; i < isWithheld.size(); ++i) {
@@ -236,4 +237,4 @@ void applyDoubts(
     drill::summarizeReport(report);
 }
 
-} // namespace halab::rootcause
+} // namespace halab::verdict

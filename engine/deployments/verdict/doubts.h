@@ -4,11 +4,11 @@
 // becomes a doubt about some promises. Such a promise never counts as kept, and counts as broken only if `halab check`
 // finds the cause in the user's own files.
 
-#include "rootcause/deployment_drill.h"
+#include "verdict/deployment_drill.h"
 
 #include <vector>
 
-namespace halab::rootcause {
+namespace halab::verdict {
 
 std::vector<drill::DrillPromise> promisesAffectedBy(deploy::AlertingImpact impact);
 
@@ -21,4 +21,4 @@ drill::DrillDoubt makeStandInRulesDoubt(const deploy::Deployment& deployment);
 void applyDoubts(
     const DrillInput& input, const std::vector<lint::CheckFinding>& checkFindings, DeploymentDrillResult& result);
 
-} // namespace halab::rootcause
+} // namespace halab::verdict

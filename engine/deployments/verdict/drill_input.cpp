@@ -1,4 +1,4 @@
-#include "rootcause/drill_input.h"
+#include "verdict/drill_input.h"
 
 #include "base/append_unique.h"
 #include "base/edit/text_edit.h"
@@ -7,27 +7,27 @@
 #include "cluster/design/stand_ins.h"
 #include "convert/export_additions.h"
 #include "convert/lab_folder.h"
-#include "convert/placeholder_values.h"
-#include "convert/rejected_settings.h"
 #include "convert/selection.h"
 #include "convert/stand_ins.h"
+#include "convert/translation/placeholder_values.h"
+#include "convert/translation/rejected_settings.h"
 #include "deploy/paths.h"
 #include "deploy/sources/lab.h"
 #include "deploy/sources/rendering.h"
 #include "host/world.h"
 #include "lab/loading/loader.h"
 #include "lint/server_facts.h"
-#include "rootcause/doubts.h"
-#include "rootcause/missing_parts.h"
-#include "rootcause/write_loops.h"
 #include "settings/yaml_values.h"
+#include "verdict/doubts.h"
+#include "verdict/missing_parts.h"
+#include "verdict/write_loops.h"
 
 #include <algorithm>
 #include <iterator>
 #include <set>
 #include <utility>
 
-namespace halab::rootcause {
+namespace halab::verdict {
 
 namespace {
 
@@ -192,7 +192,7 @@ Result<DrillInput> makeDrillInput(const deploy::DeploymentInput& source)
     deploy::Deployment& deployment = selected->deployment;
     for (const deploy::DeployedServer* server : deployment.serversOfKind(deploy::ServerKind::Prometheus))
         if (const deploy::SourceValue* flag = server->flag("alertmanager.url"))
-            return tl::unexpected(Error{.kind = ErrorKind::Unsupported,
+            return std::unexpected(Error{.kind = ErrorKind::Unsupported,
                 .message = I18n::tr("Only Prometheus 1 has -alertmanager.url. The drill needs release 2 or later."),
                 .file = flag->location.file,
                 .line = flag->location.line});
@@ -270,4 +270,4 @@ Result<DrillInput> withRepairApplied(const DrillInput& input, const std::vector<
     return makeDrillInput(deploy::rereadDeployment(input.source, std::move(*texts)));
 }
 
-} // namespace halab::rootcause
+} // namespace halab::verdict

@@ -14,7 +14,7 @@
 #include <string>
 #include <vector>
 
-namespace halab::rootcause {
+namespace halab::verdict {
 
 struct DrillInput {
     struct LabOrigin {
@@ -63,4 +63,4 @@ Result<DrillInput> loadLabDrillInput(const std::map<std::string, std::string>& f
 /// Applies a repair's `edits` to a copy of the input's files and reads them again. Nothing is written to disk.
 Result<DrillInput> withRepairApplied(const DrillInput& input, const std::vector<edit::TextEdit>& edits);
 
-} // namespace halab::rootcause
+} // namespace halab::verdict

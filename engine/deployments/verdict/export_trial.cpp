@@ -1,15 +1,15 @@
-#include "export_trial/export_trial.h"
+#include "verdict/export_trial.h"
 
 #include "base/i18n.h"
 #include "base/text.h"
 #include "convert/export_additions.h"
 #include "deploy/sources/source.h"
-#include "rootcause/doubts.h"
+#include "verdict/doubts.h"
 
 #include <algorithm>
 #include <utility>
 
-namespace halab::export_trial {
+namespace halab::verdict {
 
 namespace {
 
@@ -29,7 +29,7 @@ exports::ExportResult withOutsideServices(exports::ExportResult exported)
 
 } // namespace
 
-Result<rootcause::DrillInput> makeTrialInput(const exports::ExportResult& exported)
+Result<DrillInput> makeTrialInput(const exports::ExportResult& exported)
 {
     const deploy::DeploymentInput files = exports::readExportBack(withOutsideServices(exported));
     const auto count = static_cast<std::size_t>(std::ranges::count_if(files.deployment.servers,
@@ -38,12 +38,11 @@ Result<rootcause::DrillInput> makeTrialInput(const exports::ExportResult& export
         return fail(ErrorKind::NotFound,
             formatText(I18n::tr("HA Lab finds %1 of the %2 servers when it reads these files back."),
                 {std::to_string(count), std::to_string(exported.serverCount)}));
-    auto input = rootcause::makeDrillInput(files);
+    auto input = makeDrillInput(files);
     HALAB_TRY(input);
     const exports::TrialPlan& plan = exported.trialPlan;
     for (const auto& [receiver, reason] : plan.brokenReceivers)
-        input->doubts.push_back(
-            {.text = reason, .promises = rootcause::promisesAffectedBy(deploy::AlertingImpact::Delivery)});
+        input->doubts.push_back({.text = reason, .promises = promisesAffectedBy(deploy::AlertingImpact::Delivery)});
     if (!plan.labHeartbeatUrls.empty())
         input->cluster.caveats.push_back(I18n::tr(
             "This assumes that you send the heartbeat to a service outside your machines. Its URL is still missing."));
@@ -71,10 +70,10 @@ exports::ExportResult runExportTrial(exports::ExportResult exported, const Trial
 {
     auto input = makeTrialInput(exported);
     if (!input)
-        return withVerdict(std::move(exported), rootcause::makeVerdict(rootcause::resultOfError(input.error())));
-    rootcause::DeploymentDrill drill(std::move(*input), optionsFor(trialDepth));
+        return withVerdict(std::move(exported), makeVerdict(resultOfError(input.error())));
+    DeploymentDrill drill(std::move(*input), optionsFor(trialDepth));
     drill.finish({}, [&] { return progress && !progress(drill.completedRunCount(), drill.runCount()); });
     return withVerdict(std::move(exported), makeVerdict(drill.result()));
 }
 
-} // namespace halab::export_trial
+} // namespace halab::verdict

@@ -3,17 +3,17 @@
 // Tries an export before it is written. Its files are read back and judged as `halab drill` would judge the folder.
 
 #include "export/target.h"
-#include "rootcause/judge.h"
+#include "verdict/judge.h"
 
 #include <cstddef>
 #include <functional>
 
-namespace halab::export_trial {
+namespace halab::verdict {
 
-inline constexpr rootcause::JudgeDepth trialDepth = rootcause::JudgeDepth::EachPart;
+inline constexpr JudgeDepth trialDepth = JudgeDepth::EachPart;
 
 /// Returns the exported files as the input of a drill, or the reason why they cannot be simulated.
-Result<rootcause::DrillInput> makeTrialInput(const exports::ExportResult& exported);
+Result<DrillInput> makeTrialInput(const exports::ExportResult& exported);
 
 /// Returns `exported` with `verdict`, which its documents then describe.
 exports::ExportResult withVerdict(exports::ExportResult exported, drill::ClusterVerdict verdict);
@@ -24,4 +24,4 @@ using TrialProgress = std::function<bool(std::size_t done, std::size_t total)>;
 /// Drills makeTrialInput() on all cores, and returns the export with its verdict.
 exports::ExportResult runExportTrial(exports::ExportResult exported, const TrialProgress& progress = {});
 
-} // namespace halab::export_trial
+} // namespace halab::verdict

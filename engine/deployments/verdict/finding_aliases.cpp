@@ -1,8 +1,8 @@
-#include "rootcause/finding_aliases.h"
+#include "verdict/finding_aliases.h"
 
 #include "cluster/design/stand_in_nodes.h"
-#include "convert/machine_mapping.h"
 #include "convert/server_node.h"
+#include "convert/translation/machine_mapping.h"
 #include "drill/findings.h"
 #include "drill/story.h"
 
@@ -10,7 +10,7 @@
 #include <cstddef>
 #include <map>
 
-namespace halab::rootcause {
+namespace halab::verdict {
 
 namespace {
 
@@ -75,4 +75,4 @@ std::vector<std::set<std::string>> listFindingAliases(
     return out;
 }
 
-} // namespace halab::rootcause
+} // namespace halab::verdict

@@ -1,13 +1,14 @@
-#include "rootcause/finding_context.h"
+#include "verdict/finding_context.h"
 
 #include "export/plan.h"
 #include "host/vocabulary.h"
 #include "lint/server_facts.h"
 #include "settings/yaml_values.h"
+#include "tracking/event_fields.h"
 
 #include <algorithm>
 
-namespace halab::rootcause {
+namespace halab::verdict {
 
 namespace {
 
@@ -107,7 +108,7 @@ TraceEventPointers FindingContext::receiverEvents(std::string_view kind, Duratio
 {
     TraceEventPointers out = trace.eventsOfKind(kind, since);
     if (!finding.receiver.empty())
-        std::erase_if(out, [&](const Event* event) { return event->fieldText("receiver") != finding.receiver; });
+        std::erase_if(out, [&](const Event* event) { return field::receiver(*event) != finding.receiver; });
     return out;
 }
 
@@ -128,7 +129,7 @@ const deploy::AlertRule* FindingContext::rule(const std::string& node, const std
 
 const deploy::DeployedIntegration* FindingContext::integration(const Event& event) const
 {
-    return integration(event.node, event.fieldText("receiver"), event.fieldText("integration"));
+    return integration(event.node, field::receiver(event), field::integration(event));
 }
 
 const deploy::DeployedIntegration* FindingContext::integration(
@@ -151,7 +152,7 @@ std::map<std::string, std::string> FindingContext::receivedLabels(const std::str
     const auto first = std::ranges::find(received, node, &Event::node);
     std::map<std::string, std::string> out;
     if (first != received.end())
-        for (const auto& [name, value] : TraceQuery::parseLabels((*first)->fieldText("labels")))
+        for (const auto& [name, value] : TraceQuery::parseLabels(field::labels(**first)))
             out.emplace(name, value);
     return out;
 }
@@ -189,4 +190,4 @@ std::optional<AlertIntervals> findAlertIntervals(
         .evaluation = rule->groupInterval.value_or(setup.evaluationInterval)};
 }
 
-} // namespace halab::rootcause
+} // namespace halab::verdict

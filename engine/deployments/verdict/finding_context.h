@@ -3,8 +3,8 @@
 // The input of the root cause analysis: one drill finding, the trace of its run, and the drilled deployment.
 
 #include "lint/deployment_view.h"
-#include "rootcause/drill_input.h"
-#include "rootcause/trace_query.h"
+#include "verdict/drill_input.h"
+#include "verdict/trace_query.h"
 
 #include <initializer_list>
 #include <map>
@@ -13,7 +13,7 @@
 #include <string_view>
 #include <vector>
 
-namespace halab::rootcause {
+namespace halab::verdict {
 
 using NodeNameList = std::vector<std::string>;
 
@@ -76,4 +76,4 @@ struct AlertIntervals {
 std::optional<AlertIntervals> findAlertIntervals(
     const FindingContext& context, const std::string& node, const drill::DrillTestAlert& alert);
 
-} // namespace halab::rootcause
+} // namespace halab::verdict

@@ -1,4 +1,4 @@
-#include "rootcause/judge.h"
+#include "verdict/judge.h"
 
 #include "base/i18n.h"
 #include "base/text.h"
@@ -7,7 +7,7 @@
 
 #include <algorithm>
 
-namespace halab::rootcause {
+namespace halab::verdict {
 
 namespace {
 
@@ -110,14 +110,12 @@ std::optional<ProblemFix> findFix(
     const DrillInput& input, const DeploymentDrillResult& result, const drill::VerdictProblem& problem)
 {
     const std::size_t index = problem.findingIndices.front();
-    const drill::DrillCluster& cluster = input.ownCluster();
-    if (auto edit = drill::suggestDesignFix(
-            {.title = {}, .site = cluster.site, .nodes = cluster.nodes}, result.report.findings.at(index)))
-        return std::move(*edit);
     const RootCause* cause = result.causeOf(index);
     if (cause != nullptr && cause->isAdviceProven() && cause->repair->hasEdits())
         return cause->repair->edits;
-    return std::nullopt;
+    const drill::DrillCluster& cluster = input.ownCluster();
+    return drill::suggestDesignFix(
+        {.title = {}, .site = cluster.site, .nodes = cluster.nodes}, result.report.findings.at(index));
 }
 
-} // namespace halab::rootcause
+} // namespace halab::verdict

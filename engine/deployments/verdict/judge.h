@@ -9,13 +9,13 @@
 
 #include "cluster/design/cluster_design.h"
 #include "drill/cluster_verdict.h"
-#include "rootcause/deployment_drill.h"
+#include "verdict/deployment_drill.h"
 
 #include <optional>
 #include <variant>
 #include <vector>
 
-namespace halab::rootcause {
+namespace halab::verdict {
 
 enum class JudgeDepth {
     EachPart, ///< The loss of each server, machine and receiver, and of the gossip. For an export and a pair.
@@ -34,8 +34,9 @@ drill::ClusterVerdict makeVerdict(const DeploymentDrillResult& result);
 /// An edit of the drawing, which may be only the first of several, or a change of the files that the drill has tried.
 using ProblemFix = std::variant<lab::DesignEdit, std::vector<edit::TextEdit>>;
 
-/// Returns the fix to offer for `problem`, or std::nullopt if the user must change the files by hand.
+/// Returns the tested repair of the cause of `problem`, or else an edit of the drawing. Returns std::nullopt if the
+/// user must change the files by hand.
 std::optional<ProblemFix> findFix(
     const DrillInput& input, const DeploymentDrillResult& result, const drill::VerdictProblem& problem);
 
-} // namespace halab::rootcause
+} // namespace halab::verdict

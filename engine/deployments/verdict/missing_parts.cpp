@@ -1,11 +1,10 @@
-#include "rootcause/missing_parts.h"
+#include "verdict/missing_parts.h"
 
 #include "base/edit/yaml_nodes.h"
 #include "base/i18n.h"
-#include "base/ranges.h"
 #include "base/text.h"
-#include "convert/assumed_files.h"
 #include "convert/configuration_edits.h"
+#include "convert/translation/assumed_files.h"
 #include "deploy/setups.h"
 #include "deploy/sources/kubernetes/charts.h"
 #include "lint/deployment_view.h"
@@ -20,7 +19,7 @@
 #include <set>
 #include <utility>
 
-namespace halab::rootcause {
+namespace halab::verdict {
 
 namespace {
 
@@ -58,7 +57,7 @@ std::string exampleValueFor(const model::Matcher& matcher)
     replaceAll(literal, ".*", "x");
     replaceAll(literal, ".+", "x");
     replaceAll(literal, "(?:", "");
-    std::erase_if(literal, [](char c) { return containsValue(std::string_view("^$()\\"), c); });
+    std::erase_if(literal, [](char c) { return std::ranges::contains(std::string_view("^$()\\"), c); });
     if (matcher.type() == model::Matcher::Type::Equal)
         return matcher.value();
     return matcher.matches(literal) ? literal : "stand-in";
@@ -75,7 +74,7 @@ void collectRouteLabels(const deploy::AlertmanagerSetup& setup, const deploy::De
         const deploy::DeployedReceiver* receiver = setup.receiver(matched->receiver.value);
         return receiver != nullptr && !receiver->integrations.empty();
     };
-    if (out.size() < standInRulesMax && !containsValue(out, labels) &&
+    if (out.size() < standInRulesMax && !std::ranges::contains(out, labels) &&
         !prometheus::hasHeartbeatName(labels["alertname"]) &&
         std::ranges::any_of(setup.matchingRoutes(labels), notifies))
         out.push_back(labels);
@@ -214,4 +213,4 @@ bool supplyRules(deploy::Deployment& deployment)
     return true;
 }
 
-} // namespace halab::rootcause
+} // namespace halab::verdict

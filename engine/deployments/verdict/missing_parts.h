@@ -7,7 +7,7 @@
 #include <string>
 #include <vector>
 
-namespace halab::rootcause {
+namespace halab::verdict {
 
 /// Gives each server whose configuration was not read that of its image or operator, or a single route.
 void supplyConfigurations(deploy::Deployment& deployment, std::vector<std::string>& caveats);
@@ -16,4 +16,4 @@ void supplyReceivers(deploy::Deployment& deployment, std::vector<std::string>& c
 /// Adds an alert for each route if no Prometheus has one other than a heartbeat. Returns true if it did.
 bool supplyRules(deploy::Deployment& deployment);
 
-} // namespace halab::rootcause
+} // namespace halab::verdict

@@ -1,4 +1,4 @@
-#include "rootcause/repairs.h"
+#include "verdict/repairs.h"
 
 #include "base/durations.h"
 #include "base/regex.h"
@@ -15,7 +15,7 @@
 #include <array>
 #include <cassert>
 
-namespace halab::rootcause {
+namespace halab::verdict {
 
 namespace {
 
@@ -426,4 +426,4 @@ std::string addSecondReceiver(const FindingContext& context, RootCause& cause, c
     return second->name;
 }
 
-} // namespace halab::rootcause
+} // namespace halab::verdict

@@ -4,11 +4,11 @@
 // should repair the problem. The edits are only suggestions; no file is changed. If a file does not have the expected
 // form, only the location is added.
 
-#include "rootcause/cause_edits.h"
+#include "verdict/cause_edits.h"
 
 #include <set>
 
-namespace halab::rootcause {
+namespace halab::verdict {
 
 /// Adds an edit to `cause` that sets the YAML key `key` to `duration` in the configuration of `node`. `map` is where
 /// the key's mapping begins.
@@ -58,4 +58,4 @@ void resetSendTimeouts(const FindingContext& context, RootCause& cause);
 void addAlertRule(
     const FindingContext& context, RootCause& cause, const std::string& name, const std::string& expression);
 
-} // namespace halab::rootcause
+} // namespace halab::verdict

@@ -1,13 +1,12 @@
-#include "rootcause/root_cause.h"
+#include "verdict/root_cause.h"
 
 #include "base/i18n.h"
-#include "base/ranges.h"
 #include "host/vocabulary.h"
-#include "rootcause/cause_detectors.h"
+#include "verdict/cause_detectors.h"
 
 #include <algorithm>
 
-namespace halab::rootcause {
+namespace halab::verdict {
 
 namespace {
 
@@ -43,7 +42,7 @@ std::optional<RootCause> explainDuplicate(const FindingContext& context)
     if (context.finding.isAfterRecovery) {
         const NodeNameList senders = context.nodes(deploy::ServerKind::Prometheus);
         const auto cutsOffOnlySender = [&](const drill::DrillFailure& failure) {
-            return senders.size() == 1 && containsValue(failure.names, senders.front());
+            return senders.size() == 1 && std::ranges::contains(failure.names, senders.front());
         };
         if (context.survivors(deploy::ServerKind::Prometheus).empty() ||
             std::ranges::any_of(context.finding.run.failures, cutsOffOnlySender))
@@ -78,4 +77,4 @@ RootCause findRootCause(const FindingContext& context)
     return *out;
 }
 
-} // namespace halab::rootcause
+} // namespace halab::verdict

@@ -1,4 +1,4 @@
-#include "rootcause/setting_changes.h"
+#include "verdict/setting_changes.h"
 
 #include "base/edit/yaml_nodes.h"
 #include "base/gotext.h"
@@ -9,7 +9,7 @@
 
 #include <algorithm>
 
-namespace halab::rootcause {
+namespace halab::verdict {
 
 namespace {
 
@@ -114,4 +114,4 @@ drill::DrillCluster withSettings(drill::DrillCluster cluster, const std::vector<
     return cluster;
 }
 
-} // namespace halab::rootcause
+} // namespace halab::verdict

@@ -7,7 +7,7 @@
 #include <string>
 #include <vector>
 
-namespace halab::rootcause {
+namespace halab::verdict {
 
 struct SettingChange {
     enum class Scope {
@@ -29,4 +29,4 @@ struct SettingChange {
 /// Returns `cluster` with the changes made to every server that they concern.
 drill::DrillCluster withSettings(drill::DrillCluster cluster, const std::vector<SettingChange>& changes);
 
-} // namespace halab::rootcause
+} // namespace halab::verdict

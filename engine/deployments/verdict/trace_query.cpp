@@ -1,16 +1,16 @@
-#include "rootcause/trace_query.h"
+#include "verdict/trace_query.h"
 
 #include "alertmanager/config/matcher_utf8.h"
-#include "base/ranges.h"
 #include "base/text.h"
 #include "drill/drill.h"
 #include "host/vocabulary.h"
 #include "host/world.h"
+#include "tracking/event_fields.h"
 
 #include <algorithm>
 #include <map>
 
-namespace halab::rootcause {
+namespace halab::verdict {
 
 namespace {
 
@@ -35,12 +35,12 @@ const std::map<std::string_view, EventScope>& scopeByEventKind()
 
 bool isAboutFindingAlert(const drill::Scenario& scenario, const drill::DrillFinding& finding, const Event& event)
 {
-    const std::string name = event.fieldText("alertname"), labels = event.fieldText("labels");
+    const std::string name = field::alertName(event), labels = field::labels(event);
     const auto hasLabel = [&](const std::string& label) { return labels.find(label) != std::string::npos; };
     const bool isTest = hasLabel(std::string(drill::testLabel) + "=");
     if (finding.promise == drill::DrillPromise::Noticed)
         return !isTest &&
-            (containsValue(finding.alerts, name) ||
+            (std::ranges::contains(finding.alerts, name) ||
                 (event.kind == kind::alertPending && TraceQuery::timeOf(event) > finding.run.failureStart));
     if (!finding.alertIndex || !isTest)
         return isTest;
@@ -76,24 +76,24 @@ Result<TraceQuery> TraceQuery::replay(
             return true; // A symptom that a rule could alert on.
         if (scope != EventScope::Group)
             return scope == EventScope::Node || isAboutFindingAlert(scenario, finding, event);
-        return isGroupOfFinding(event.fieldText("group"));
+        return isGroupOfFinding(field::group(event));
     };
     const auto diagnosedKinds = explain::traceKinds();
     std::vector<Event> diagnosed;
     const auto onEvent = [&](const Event& event) {
         if (finding.promise == drill::DrillPromise::Once && diagnosed.size() < retainedEventsMax &&
-            containsValue(diagnosedKinds, event.kind))
+            std::ranges::contains(diagnosedKinds, event.kind))
             diagnosed.push_back(event);
         const auto scope = scopeByEventKind().find(event.kind);
         if (scope == scopeByEventKind().end())
             return;
         if (event.kind == kind::notificationSent && timeOf(event) < finding.run.failureEnd)
-            for (const std::string& name : splitAt(event.fieldText("firing_names"), ','))
-                out.m_lastHeartbeat = containsValue(scenario.heartbeats, name) ? timeOf(event) : out.m_lastHeartbeat;
+            for (const std::string& name : field::firingNames(event))
+                out.m_lastHeartbeat =
+                    std::ranges::contains(scenario.heartbeats, name) ? timeOf(event) : out.m_lastHeartbeat;
         if (out.m_events.size() >= retainedEventsMax || !isRetained(event, scope->second))
             return;
-        if (const auto labels = event.fieldText("labels");
-            event.kind == kind::alertReceived && !received.contains(labels))
+        if (const auto labels = field::labels(event); event.kind == kind::alertReceived && !received.contains(labels))
             received[labels] = parseLabels(labels);
         out.m_events.push_back(event);
     };
@@ -119,7 +119,7 @@ const Event* TraceQuery::lastEvent(
 {
     const Event* out = nullptr;
     for (const Event& event : m_events)
-        if (event.node == node && timeOf(event) <= to && containsValue(kinds, event.kind))
+        if (event.node == node && timeOf(event) <= to && std::ranges::contains(kinds, event.kind))
             out = &event;
     return out;
 }
@@ -144,4 +144,4 @@ model::Labels TraceQuery::parseLabels(std::string_view text)
     return out;
 }
 
-} // namespace halab::rootcause
+} // namespace halab::verdict

@@ -15,7 +15,7 @@
 #include <string_view>
 #include <vector>
 
-namespace halab::rootcause {
+namespace halab::verdict {
 
 using TraceEventPointers = std::vector<const Event*>;
 
@@ -50,4 +50,4 @@ private:
     std::optional<explain::NotificationCause> m_duplicateCause;
 };
 
-} // namespace halab::rootcause
+} // namespace halab::verdict

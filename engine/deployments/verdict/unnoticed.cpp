@@ -3,16 +3,16 @@
 #include "base/gotext.h"
 #include "base/human_duration.h"
 #include "base/i18n.h"
-#include "base/ranges.h"
 #include "drill/failure_effects.h"
 #include "host/vocabulary.h"
 #include "lint/rule_table.h"
-#include "rootcause/cause_detectors.h"
-#include "rootcause/repairs.h"
+#include "tracking/event_fields.h"
+#include "verdict/cause_detectors.h"
+#include "verdict/repairs.h"
 
 #include <algorithm>
 
-namespace halab::rootcause {
+namespace halab::verdict {
 
 namespace {
 
@@ -78,12 +78,13 @@ std::optional<RootCause> detectUnreportedSplit(const FindingContext& context)
 std::optional<RootCause> detectEarlierScrapeFailure(const FindingContext& context, const NodeNameList& lost)
 {
     for (const Event* event : context.trace.eventsOfKind(kind::targetDown, {}, context.finding.run.failureStart)) {
-        if (!containsValue(lost, event->fieldText("to")) || context.trace.isUnavailable(event->node, context.windowEnd))
+        if (!std::ranges::contains(lost, field::to(*event)) ||
+            context.trace.isUnavailable(event->node, context.windowEnd))
             continue;
         RootCause out{.keyword = "not-scraped",
             .explanation = lint::formatMessage(
                 I18n::tr("%1 cannot scrape %2 even while it runs, so its failure changes nothing: %3."),
-                lint::asSubject(event->node), lint::asSubject(event->fieldText("to")), event->fieldText("error")),
+                lint::asSubject(event->node), lint::asSubject(field::to(*event)), field::error(*event)),
             .advice = I18n::tr("Correct the address, the scheme or the path of this target.")};
         addCheckFinding(context, out, {lint::scrapePathWrong.id, lint::scrapeAddressWrong.id});
         if (const deploy::ScrapeJob* job = findScrapeJob(context.server(event->node), event->fieldText("job")))
@@ -152,7 +153,7 @@ std::optional<RootCause> detectUnnoticedFailure(const FindingContext& context)
     const auto isNew = [&](const Event& symptom) {
         return std::ranges::none_of(
             context.trace.eventsOfKind(symptom.kind, {}, context.finding.run.failureStart), [&](const Event* earlier) {
-                return earlier->id != symptom.id && earlier->fieldText("to") == symptom.fieldText("to");
+                return earlier->id != symptom.id && field::to(*earlier) == field::to(symptom);
             });
     };
     for (const char* symptomKind : {kind::targetDown, kind::alertPostFailed, kind::notificationFailed})
@@ -160,7 +161,7 @@ std::optional<RootCause> detectUnnoticedFailure(const FindingContext& context)
             context.trace.eventsOfKind(symptomKind, context.finding.run.failureStart, context.windowEnd))
             if ((lost.empty() || event->kind == kind::targetDown) &&
                 !context.trace.isUnavailable(event->node, context.windowEnd) &&
-                (lost.empty() ? isNew(*event) : affected.contains(event->fieldText("to"))))
+                (lost.empty() ? isNew(*event) : affected.contains(field::to(*event))))
                 return makeMissingRuleCause(context, *event);
     if (lost.empty()) // A refusing receiver without a failed request gets nothing but the heartbeat.
         return !drill::FailureEffects(context.scenario.cluster, context.finding.run.failures).failingReceivers.empty()
@@ -183,7 +184,7 @@ std::optional<RootCause> detectLateFailureAlert(const FindingContext& context)
     constexpr Duration notificationDelay = std::chrono::minutes{2};
     for (const Event* pending :
         context.trace.eventsOfKind(kind::alertPending, context.windowStart, context.windowEnd)) {
-        const deploy::AlertRule* rule = context.rule(pending->node, pending->fieldText("alertname"));
+        const deploy::AlertRule* rule = context.rule(pending->node, field::alertName(*pending));
         if (rule == nullptr || !rule->forDuration ||
             TraceQuery::timeOf(*pending) + *rule->forDuration < context.finding.violationAt - notificationDelay)
             continue;
@@ -198,12 +199,29 @@ std::optional<RootCause> detectLateFailureAlert(const FindingContext& context)
         trySettings(out, {{SettingChange::Scope::Rule, "for", "2m", rule->name.value}});
         return out;
     }
+    const Duration deadline = context.finding.violationAt;
+    const auto received = context.trace.eventsOfKind(kind::alertReceived, context.windowStart, deadline);
+    for (const std::string& node : context.nodes(deploy::ServerKind::Alertmanager)) {
+        const auto arrival = std::ranges::find(received, node, &Event::node);
+        if (arrival == received.end())
+            continue;
+        const Duration arrivedAt = TraceQuery::timeOf(**arrival);
+        for (const deploy::DeployedRoute* route : context.matchingRoutes(node)) {
+            const auto isFlushOfRoute = [&](const Event* decision) {
+                return decision->node == node && field::receiver(*decision) == route->receiver.value;
+            };
+            // A new group would have been flushed after its group_wait.
+            if (arrivedAt + route->groupWait < deadline && arrivedAt + route->groupInterval >= deadline &&
+                std::ranges::none_of(context.trace.eventsOfKind(kind::decision, arrivedAt, deadline), isFlushOfRoute))
+                return makeSharedGroupCause(context, node, *route, field::alertName(**arrival));
+        }
+    }
     return std::nullopt;
 }
 
 RootCause makeMissingRuleCause(const FindingContext& context, const Event& symptom)
 {
-    const std::string to = symptom.fieldText(symptom.kind == kind::notificationFailed ? "receiver" : "to");
+    const std::string to = symptom.kind == kind::notificationFailed ? field::receiver(symptom) : field::to(symptom);
     const bool isDown = symptom.kind == kind::targetDown, isPost = symptom.kind == kind::alertPostFailed;
     const std::string expression = isDown ? "up{job=" + goQuote(symptom.fieldText("job")) + "} == 0"
         : isPost                          ? "rate(prometheus_notifications_errors_total[5m]) > 0"
@@ -232,4 +250,4 @@ RootCause makeMissingRuleCause(const FindingContext& context, const Event& sympt
     return out;
 }
 
-} // namespace halab::rootcause
+} // namespace halab::verdict

@@ -1,4 +1,4 @@
-#include "rootcause/write_loops.h"
+#include "verdict/write_loops.h"
 
 #include "base/edit/yaml_nodes.h"
 #include "base/i18n.h"
@@ -10,7 +10,7 @@
 
 #include <algorithm>
 
-namespace halab::rootcause {
+namespace halab::verdict {
 
 namespace {
 
@@ -55,4 +55,4 @@ void removeRemoteWriteLoops(deploy::Deployment& deployment, std::vector<std::str
     deploy::readSetups(deployment);
 }
 
-} // namespace halab::rootcause
+} // namespace halab::verdict

@@ -7,10 +7,10 @@
 #include <string>
 #include <vector>
 
-namespace halab::rootcause {
+namespace halab::verdict {
 
 /// Removes each remote_write entry that leads back to its own server, directly or through one other. Says so in
 /// `caveats`.
 void removeRemoteWriteLoops(deploy::Deployment& deployment, std::vector<std::string>& caveats);
 
-} // namespace halab::rootcause
+} // namespace halab::verdict

@@ -1,5 +1,8 @@
 #include "classroom/audience.h"
 
+#include "base/gotext.h"
+#include "base/i18n.h"
+#include "base/text.h"
 #include "classroom/messages.h"
 
 #include <algorithm>
@@ -8,6 +11,8 @@
 namespace halab::classroom {
 
 namespace {
+
+constexpr char seatVoterPrefix[] = "seat ";
 
 PollQuestion limitPollQuestion(PollQuestion question)
 {
@@ -18,7 +23,40 @@ PollQuestion limitPollQuestion(PollQuestion question)
     question.choices.resize(std::min(question.choices.size(), ballotChoicesMax));
     for (auto& choice : question.choices)
         choice.text = truncateToLine(choice.text, ballotChoiceBytesMax);
+    question.rightAnswers.resize(std::min(question.rightAnswers.size(), ballotChoicesMax));
+    question.reason = truncateToLine(question.reason, textBytesMax);
     return question;
+}
+
+/// Returns the answer that `typed` gives to a question about a number, or an error that names the allowed numbers.
+Result<std::string> parseNumberVote(const PollQuestion& question, const std::string& typed)
+{
+    auto number = normalizeVotedNumber(typed);
+    const auto value = goParseFloat(number);
+    const bool hasRange = question.min < question.max;
+    if (value && (!hasRange || (*value >= question.min && *value <= question.max)) &&
+        (!question.isWholeNumber || number.find('.') == std::string::npos))
+        return number;
+    if (!hasRange)
+        return fail(ErrorKind::InvalidInput, I18n::tr("Enter a number."));
+    const auto format = [](double end) { return I18n::formatNumber(normalizeVotedNumber(std::to_string(end))); };
+    return fail(ErrorKind::InvalidInput,
+        formatText(question.isWholeNumber ? I18n::tr("Enter a whole number from %1 to %2.")
+                                          : I18n::tr("Enter a number from %1 to %2."),
+            {format(std::max(question.min, 0.0)), format(question.max)}));
+}
+
+BallotResult makeBallotResult(const AudiencePoll& poll, const std::string& voter)
+{
+    const auto& question = poll.question;
+    BallotResult result{.prompt = question.prompt, .reason = question.reason};
+    for (const auto& answer : question.rightAnswers)
+        result.rightAnswer += (result.rightAnswer.empty() ? "" : "; ") + question.textOf(answer);
+    if (const auto own = poll.answers.find(voter); own != poll.answers.end()) {
+        result.ownAnswer = question.textOf(own->second);
+        result.isRight = std::ranges::contains(question.rightAnswers, own->second);
+    }
+    return result;
 }
 
 } // namespace
@@ -26,6 +64,7 @@ PollQuestion limitPollQuestion(PollQuestion question)
 std::string normalizeVotedNumber(std::string text)
 {
     constexpr std::size_t lengthMax = 12;
+    text = trimSpace(text);
     std::ranges::replace(text, ',', '.');
     if (text.size() > lengthMax || text.find_first_not_of("0123456789.") != std::string::npos ||
         text.find_first_not_of('.') == std::string::npos || std::ranges::count(text, '.') > 1)
@@ -44,7 +83,8 @@ std::string PollQuestion::textOf(const std::string& answer) const
     const auto choice = std::ranges::find(choices, answer, &Choice::id);
     if (choice != choices.end())
         return choice->text;
-    return unit.empty() ? answer : answer + ' ' + unit;
+    const auto text = choices.empty() ? I18n::formatNumber(answer) : answer;
+    return unit.empty() ? text : text + ' ' + unit;
 }
 
 std::map<std::string, int> AudiencePoll::tally() const
@@ -55,28 +95,78 @@ std::map<std::string, int> AudiencePoll::tally() const
     return counts;
 }
 
-std::string Audience::voterOfSeat(int seat) { return "seat " + std::to_string(seat); }
+VoteCounts countVotes(const std::vector<AudiencePoll>& polls)
+{
+    VoteCounts counts;
+    for (const auto& poll : polls) {
+        counts.total += poll.answers.size();
+        for (const auto& [voter, answer] : poll.answers)
+            if (!voter.starts_with(seatVoterPrefix))
+                counts.phones.insert(voter);
+    }
+    return counts;
+}
+
+std::string Audience::voterOfSeat(int seat) { return seatVoterPrefix + std::to_string(seat); }
+
+std::size_t Audience::knownPhoneCount() const
+{
+    auto phones = countVotes(m_polls).phones;
+    for (const auto& [voter, seenAt] : m_phonesSeenAt)
+        phones.insert(voter);
+    return phones.size();
+}
+
+std::size_t Audience::indexOfPoll(const std::string& key) const
+{
+    const auto found = std::ranges::find(m_polls, key, [](const AudiencePoll& poll) { return poll.question.key(); });
+    return static_cast<std::size_t>(found - m_polls.begin());
+}
 
 void Audience::show(AudienceScreen screen)
 {
-    m_ballot = {.title = truncateToLine(screen.title, courseBytesMax),
-        .lead = truncateToLine(screen.lead, textBytesMax),
-        .caption = truncateToLine(screen.caption, textBytesMax)};
+    const auto before = std::exchange(m_ballot,
+        {.title = truncateToLine(screen.title, courseBytesMax),
+            .lead = truncateToLine(screen.lead, textBytesMax),
+            .caption = truncateToLine(screen.caption, textBytesMax),
+            .hasTalkEnded = screen.hasTalkEnded});
     m_shownPoll.reset();
+    if (screen.question || before.title != m_ballot.title)
+        m_answeredPolls.clear();
+    if (before.title != m_ballot.title || (screen.isOpen && !before.isOpen))
+        m_refusals.clear();
+    reveal(screen.answered);
     if (!screen.question)
         return;
     auto question = limitPollQuestion(std::move(*screen.question));
-    const auto known =
-        std::ranges::find(m_polls, question.key(), [](const AudiencePoll& poll) { return poll.question.key(); });
-    if (known == m_polls.end() && m_polls.size() >= pollsMax)
+    const auto index = indexOfPoll(question.key());
+    if (index >= pollsMax)
         return;
-    m_shownPoll = static_cast<std::size_t>(known - m_polls.begin());
+    m_shownPoll = index;
     m_ballot.question = question.key();
     m_ballot.unit = question.unit;
     m_ballot.isOpen = screen.isOpen;
     for (const auto& choice : question.choices)
         m_ballot.choices.push_back(choice.text);
-    (known == m_polls.end() ? m_polls.emplace_back() : *known).question = std::move(question);
+    auto& stored = (index == m_polls.size() ? m_polls.emplace_back() : m_polls[index]).question;
+    question.rightAnswers = std::move(stored.rightAnswers); // the results keep them, and no ballot has them yet
+    stored = std::move(question);
+}
+
+void Audience::reveal(const std::vector<PollQuestion>& answered)
+{
+    if (!answered.empty())
+        m_answeredPolls.clear();
+    for (const auto& unlimited : answered) {
+        const auto question = limitPollQuestion(unlimited);
+        const auto index = indexOfPoll(question.key());
+        if (index == m_polls.size()) // it was asked before the audience came in
+            continue;
+        m_answeredPolls.push_back(index);
+        m_polls[index].question.reason = question.reason;
+        if (std::exchange(m_polls[index].question.rightAnswers, question.rightAnswers) != question.rightAnswers)
+            ++m_revision;
+    }
 }
 
 const PollQuestion* Audience::openQuestion() const { return m_ballot.isOpen ? &shownPoll()->question : nullptr; }
@@ -110,11 +200,21 @@ void Audience::record(const std::string& voter, const std::string& answer)
 
 void Audience::cast(const std::string& voter, const Vote& vote)
 {
-    const auto* question = openQuestion();
-    if (!question || vote.question != m_ballot.question)
+    if (vote.answer.empty())
         return;
-    if (question->choices.empty())
-        return record(voter, normalizeVotedNumber(vote.answer));
+    const auto refuse = [&](const std::string& reason) {
+        if (m_refusals.size() < votesPerPollMax)
+            m_refusals[voter] = reason;
+    };
+    m_refusals.erase(voter);
+    const auto* question = openQuestion();
+    const bool isRepeated = vote == Vote{m_ballot.question, ballotFor(voter).answer}; // its response may have been lost
+    if (!question || vote.question != m_ballot.question)
+        return isRepeated ? void() : refuse(I18n::tr("Your last vote came after the close, and does not count."));
+    if (question->choices.empty()) {
+        const auto number = parseNumberVote(*question, vote.answer);
+        return number ? record(voter, *number) : refuse(number.error().message);
+    }
     for (std::size_t i = 0; i < question->choices.size(); ++i)
         if (vote.answer == std::to_string(i))
             record(voter, question->choices[i].id);
@@ -126,7 +226,7 @@ void Audience::presume(const std::string& voter, const std::string& answer)
     if (!question || shownPoll()->answers.contains(voter))
         return;
     if (question->choices.empty())
-        return record(voter, normalizeVotedNumber(answer));
+        return record(voter, parseNumberVote(*question, answer).value_or(std::string()));
     for (const auto& choice : question->choices)
         if (answer == choice.id || answer == choice.text)
             return record(voter, choice.id);
@@ -135,6 +235,10 @@ void Audience::presume(const std::string& voter, const std::string& answer)
 Ballot Audience::ballotFor(const std::string& voter) const
 {
     auto ballot = m_ballot;
+    if (const auto refusal = m_refusals.find(voter); refusal != m_refusals.end())
+        ballot.refusal = refusal->second;
+    for (const auto index : m_answeredPolls)
+        ballot.results.push_back(makeBallotResult(m_polls[index], voter));
     const auto* poll = shownPoll();
     if (!poll || !poll->answers.contains(voter))
         return ballot;
@@ -164,6 +268,7 @@ bool Audience::hasVotes() const
 void Audience::restore(const std::vector<AudiencePoll>& polls)
 {
     show({});
+    m_answeredPolls.clear();
     m_polls = polls;
     ++m_revision;
 }
@@ -172,13 +277,11 @@ void writeJson(json::Writer& out, const AudiencePoll& poll)
 {
     const auto& question = poll.question;
     out.beginObject().field("lab", question.lab).field("id", question.id).field("prompt", question.prompt);
+    out.field("whole", question.isWholeNumber).key("right").stringArray(question.rightAnswers);
     out.field("unit", question.unit).key("choices").beginArray();
     for (const auto& choice : question.choices)
         out.beginObject().field("id", choice.id).field("text", choice.text).endObject();
-    out.endArray().key("answers").beginObject();
-    for (const auto& [voter, answer] : poll.answers)
-        out.field(voter, answer);
-    out.endObject().endObject();
+    out.endArray().key("answers").objectOf(poll.answers).endObject();
 }
 
 AudiencePoll parseAudiencePoll(const json::Value& value)
@@ -186,7 +289,10 @@ AudiencePoll parseAudiencePoll(const json::Value& value)
     PollQuestion question{.lab = value["lab"].text(),
         .id = value["id"].text(),
         .prompt = value["prompt"].text(),
-        .unit = value["unit"].text()};
+        .unit = value["unit"].text(),
+        .isWholeNumber = value["whole"].boolOr(false)};
+    for (std::size_t i = 0; i < value["right"].size(); ++i)
+        question.rightAnswers.push_back(value["right"].at(i).text());
     const auto& choices = value["choices"];
     for (std::size_t i = 0; i < choices.size(); ++i)
         question.choices.push_back({.id = choices.at(i)["id"].text(), .text = choices.at(i)["text"].text()});

@@ -11,6 +11,7 @@
 #include <cstdint>
 #include <map>
 #include <optional>
+#include <set>
 #include <string>
 #include <unordered_map>
 #include <vector>
@@ -26,6 +27,11 @@ struct PollQuestion {
     std::string prompt = {};
     std::vector<Choice> choices = {}; ///< Empty if the answer is a number.
     std::string unit = {};
+    double min = 0, max = 0; ///< The range of a number. It is open if both are equal.
+    bool isWholeNumber = false;
+    /// The IDs of the right choices, or the true number. Empty until the presentation has revealed them.
+    std::vector<std::string> rightAnswers = {};
+    std::string reason = {}; ///< Why these are right.
 
     std::string key() const { return lab + '/' + id; }
     /// Returns the text of the choice with the ID `answer`, or else the number with its unit.
@@ -41,11 +47,19 @@ struct AudiencePoll {
     std::map<std::string, int> tally() const;
 };
 
+struct VoteCounts {
+    std::size_t total = 0;
+    std::set<std::string> phones = {}; ///< The voter IDs of the phones that have voted.
+};
+VoteCounts countVotes(const std::vector<AudiencePoll>& polls);
+
 /// What the presenter shows, as plain text.
 struct AudienceScreen {
     std::string title = {}, lead = {}, caption = {};
     std::optional<PollQuestion> question = {};
     bool isOpen = false; ///< The question accepts votes.
+    std::vector<PollQuestion> answered = {}; ///< The questions whose right answers this screen reveals.
+    bool hasTalkEnded = false;
 };
 
 class Audience {
@@ -59,7 +73,8 @@ public:
     /// Returns the voter ID of a seat. No phone can have it.
     static std::string voterOfSeat(int seat);
 
-    /// Replaces what the audience sees. A question that was asked before keeps its votes.
+    /// Replaces what the audience sees. A question that was asked before keeps its votes. Revealed answers stay on
+    /// the phones until the next question or title.
     void show(AudienceScreen screen);
     /// Returns the question that accepts votes, or nullptr.
     const PollQuestion* openQuestion() const;
@@ -70,9 +85,12 @@ public:
     void admitSeat(int seat, Time now) { m_seatsSeenAt[voterOfSeat(seat)] = now; }
     bool hasPhone(const std::string& voter) const { return m_phonesSeenAt.contains(voter); }
     std::size_t phoneCount() const { return m_phonesSeenAt.size(); }
+    /// Returns the number of phones that are present, or have voted on any question.
+    std::size_t knownPhoneCount() const;
     void forgetAbsentVoters(Time now);
 
-    /// Records the vote, in place of an earlier one. Ignores it unless it is a valid answer to the open question.
+    /// Records the vote, in place of an earlier one. Unless it is a valid answer to the open question, the
+    /// voter's ballot says why it does not count.
     void cast(const std::string& voter, const Vote& vote);
     /// Records an answer from a student's own lab for the open question, unless the student has voted.
     void presume(const std::string& voter, const std::string& answer);
@@ -92,10 +110,14 @@ public:
 
 private:
     void record(const std::string& voter, const std::string& answer);
+    std::size_t indexOfPoll(const std::string& key) const; ///< Returns the number of polls for an unknown key.
+    void reveal(const std::vector<PollQuestion>& answered);
 
     Ballot m_ballot; ///< Without an answer.
     std::vector<AudiencePoll> m_polls;
     std::optional<std::size_t> m_shownPoll;
+    std::vector<std::size_t> m_answeredPolls; ///< Those whose results the phones show.
+    std::unordered_map<std::string, std::string> m_refusals; ///< By voter, since a vote was last opened.
     std::unordered_map<std::string, Time> m_phonesSeenAt, m_seatsSeenAt;
     std::uint64_t m_revision = 0;
 };

@@ -11,6 +11,15 @@ namespace halab::classroom {
 
 inline constexpr std::size_t ballotChoicesMax = 26, ballotChoiceBytesMax = 240;
 
+/// What a voter learns when the answer to a question is revealed.
+struct BallotResult {
+    std::string prompt = {}, rightAnswer = {}, reason = {};
+    std::string ownAnswer = {}; ///< Empty if the voter has not voted.
+    bool isRight = false;
+
+    bool operator==(const BallotResult&) const = default;
+};
+
 /// What one member of the audience sees of a presentation. All texts are plain. It names the choices only by their
 /// position, because their IDs could give the answer away.
 struct Ballot {
@@ -20,6 +29,9 @@ struct Ballot {
     std::string unit = {}; ///< The unit of that number. May be empty.
     bool isOpen = false;
     std::string answer = {}; ///< This voter's Vote::answer as it was counted, or an empty string.
+    std::string refusal = {}; ///< Why this voter's latest vote was not counted, or an empty string.
+    std::vector<BallotResult> results = {}; ///< Only for phones, so parseBallot() leaves them out.
+    bool hasTalkEnded = false;
 
     bool operator==(const Ballot&) const = default;
 };

@@ -113,13 +113,29 @@ void Classroom::pollAbsentSeats()
 void Classroom::handleRequest(const http::Request& request, const http::Responder& responder)
 {
     if (request.path.starts_with("/class/"))
-        return responder.send(handleApiRequest(request));
+        return sendOnceStored(responder, handleApiRequest(request));
     if (request.method == "GET" || request.method == "HEAD")
         if (auto file = findVotePageFile(request.path == "/" && !m_webApp ? votePagePath : request.path))
             return responder.send(std::move(*file));
     if (m_webApp)
         return m_webApp->serve(request, responder);
     responder.send(errorResponse(404, "This is a class of HA Lab; there is nothing here."));
+}
+
+void Classroom::sendOnceStored(const http::Responder& responder, http::Response response)
+{
+    constexpr std::chrono::milliseconds storeDelay{50}; // a room full of votes then needs few writes
+    if (!m_store || m_roster.revision() == m_storedRevision)
+        return responder.send(std::move(response));
+    m_heldResponses.emplace_back(responder, std::move(response));
+    if (m_storeTimer.isRunning())
+        return;
+    m_storeTimer = m_host.clock().after(storeDelay, [this] {
+        m_storedRevision = m_roster.revision();
+        m_store();
+        for (auto& [waiting, held] : std::exchange(m_heldResponses, {}))
+            waiting.send(std::move(held));
+    });
 }
 
 http::Response Classroom::handleApiRequest(const http::Request& request)

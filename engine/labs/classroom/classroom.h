@@ -12,12 +12,16 @@
 #include "host/http/server.h"
 #include "host/web/static_files.h"
 
+#include <cstdint>
 #include <deque>
+#include <functional>
 #include <map>
 #include <memory>
 #include <optional>
 #include <string>
 #include <unordered_map>
+#include <utility>
+#include <vector>
 
 namespace halab::classroom {
 
@@ -48,6 +52,10 @@ public:
     /// lab's digest and size. Offers no lab if `bytes` is empty or larger than labBytesMax.
     ClassTask offerLab(ClassTask task, std::string bytes);
 
+    /// Sets the callback that stores the class. From then on, no student or phone gets a response before the callback
+    /// has run for every change of the roster, so a confirmed vote survives the end of the process.
+    void setStoreHandler(std::function<void()> store) { m_store = std::move(store); }
+
 private:
     /// Limits requests within a sliding window of one second.
     class RateLimiter {
@@ -66,6 +74,7 @@ private:
     http::Response handleReportOrLeave(const http::Request& request);
     http::Response handleLabChunk(const http::Request& request);
     http::Response handleVote(const http::Request& request);
+    void sendOnceStored(const http::Responder& responder, http::Response response);
     void pollAbsentSeats();
 
     Host& m_host;
@@ -78,7 +87,10 @@ private:
     std::map<std::string, RateLimiter> m_reportLimiters, m_chunkLimiters;
     std::unordered_map<std::string, RateLimiter> m_phoneLimiters; ///< By voter, for the phones that are present.
     RateLimiter m_joinLimiter;
-    Timer m_pollTimer;
+    std::function<void()> m_store;
+    std::uint64_t m_storedRevision = 0;
+    std::vector<std::pair<http::Responder, http::Response>> m_heldResponses; ///< Until `m_storeTimer` fires.
+    Timer m_pollTimer, m_storeTimer;
 };
 
 } // namespace halab::classroom

@@ -47,7 +47,7 @@ void writePreviewItem(json::Writer& out, const PreviewNode& node)
     writeIfNotEmpty(out, "meaning", node.badgeKind);
     if (node.position >= 0)
         out.field("position", node.position);
-    if (node.members >= 0)
+    if (node.members > 0 || node.membersExpected > 0)
         out.field("members", node.members).field("of", node.membersExpected);
     if (node.notificationsSent > 0)
         out.field("sent", node.notificationsSent);
@@ -90,8 +90,8 @@ PreviewNode parsePreviewNode(const json::Value& value)
         .badge = parsePreviewText(value["badge"]),
         .badgeKind = parsePreviewName(value["meaning"]),
         .position = parsePreviewNumber(value["position"], -1, pointsMax, -1),
-        .members = parsePreviewNumber(value["members"], -1, pointsMax, -1),
-        .membersExpected = parsePreviewNumber(value["of"], -1, pointsMax, -1),
+        .members = parsePreviewNumber(value["members"], 0, pointsMax, 0),
+        .membersExpected = parsePreviewNumber(value["of"], 0, pointsMax, 0),
         .notificationsSent = parsePreviewNumber(value["sent"], 0, pointsMax, 0)};
 }
 

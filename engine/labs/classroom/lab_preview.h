@@ -22,8 +22,8 @@ struct PreviewNode {
     /// The short label on the node's card, and its category, such as "notification".
     std::string badge = {}, badgeKind = {};
     int position = -1; ///< an Alertmanager's position in its cluster; -1 if it has none
-    /// The members that an Alertmanager sees, and those that it should see. -1 if the student's version does not say.
-    int members = -1, membersExpected = -1;
+    /// The members that an Alertmanager sees, and those that it should see.
+    int members = 0, membersExpected = 0;
     int notificationsSent = 0; ///< 0 if the student's version does not say.
 
     bool operator==(const PreviewNode&) const = default;

@@ -173,9 +173,7 @@ std::string truncateMultiline(std::string_view text, std::size_t bytesMax)
 std::string toJson(const JoinRequest& request)
 {
     json::Writer out;
-    out.beginObject().field("name", request.name).field("ticket", request.ticket);
-    if (!request.clientId.empty())
-        out.field("attempt", request.clientId);
+    out.beginObject().field("name", request.name).field("ticket", request.ticket).field("attempt", request.clientId);
     out.endObject();
     return out.take();
 }

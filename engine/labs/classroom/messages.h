@@ -41,7 +41,7 @@ struct StudentAnswer {
     int wrongAttempts = 0;
     std::string correctedValue = {}; ///< The first answer, if `value` has replaced it.
     /// The points that the question's check has earned, and those for a right first answer. Each wrong one halves them.
-    /// Both are 0 for other kinds of scoring, and from older clients.
+    /// Both are 0 for other kinds of scoring.
     int points = 0, fullPoints = 0;
 
     const std::string& firstValue() const { return correctedValue.empty() ? value : correctedValue; }
@@ -139,11 +139,10 @@ struct StudentReport {
     std::uint64_t lastCommandNumber = 0;
     StudentProgress progress = {};
     std::optional<LabPreview> labPreview = {}; ///< set only while the teacher is watching this lab
-    /// The random ID of the student's window, as sent in the JoinRequest. Empty for older clients, which cannot
-    /// download labs either.
+    /// The random ID of the student's window, as sent in the JoinRequest.
     std::string clientId = {};
     TaskBlocker taskBlocker = TaskBlocker::None;
-    std::optional<Vote> vote = {}; ///< std::nullopt from older clients, which cannot vote
+    std::optional<Vote> vote = {};
 };
 
 /// A student's request to download part of the lab that the teacher assigned, starting at byte `offset`. The response

@@ -1,5 +1,7 @@
 #include "classroom/results.h"
 
+#include "classroom/vote_bars.h"
+
 #include <algorithm>
 #include <array>
 #include <cmath>
@@ -41,14 +43,15 @@ std::vector<ExerciseResult> resultsInStartOrder(const Seat& seat)
     return results;
 }
 
-/// Returns the votes of the demos by lab and question, each as a text such as "disk: 3; gossip: 11".
+/// Returns the votes of the demos by lab and question, each as a text such as "None: 3; One (right): 11".
 std::map<std::string, std::map<std::string, std::string>> formatTallies(const Audience& audience)
 {
     std::map<std::string, std::map<std::string, std::string>> out;
     for (const auto& poll : audience.polls()) {
-        for (const auto& [answer, count] : poll.tally()) {
+        for (const auto& bar : poll.answers.empty() ? std::vector<VoteBar>() : listVotes(poll.question, poll.tally())) {
             auto& cell = out[poll.question.lab][poll.question.id];
-            cell += (cell.empty() ? "" : "; ") + answer + ": " + std::to_string(count);
+            cell += (cell.empty() ? "" : "; ") + bar.label + (bar.isRight ? " (right): " : ": ") +
+                std::to_string(bar.count);
         }
     }
     return out;
@@ -67,7 +70,8 @@ std::string formatResultsCsv(const Roster& roster)
     for (const auto& [lab, cells] : tallies)
         for (const auto& [question, cell] : cells)
             questions.insert(question);
-    std::string out = "seat,name,exercise,steps done,steps,points,minutes,hints taken,hints sent";
+    std::string out = "\xef\xbb\xbf"; // without a byte order mark, Excel does not read the names as UTF-8
+    out += "seat,name,exercise,steps done,steps,points,minutes,hints taken,hints sent";
     for (const auto& question : questions)
         out += ',' + escapeCsvCell(question);
     out += "\r\n";

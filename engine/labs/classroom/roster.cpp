@@ -226,11 +226,12 @@ Result<ReportResponse> Roster::report(const StudentReport& report, Time now)
         ++m_revision;
     }
     storeBestResult(seat, now);
-    seat.canDownloadLabs = !report.clientId.empty();
     seat.taskBlocker = report.taskBlocker;
     const bool isWatched = seat.number == m_watchedSeat;
-    if (isWatched)
-        updatePreview(report);
+    if (isWatched && report.labPreview) {
+        m_labPreview = report.labPreview;
+        ++m_previewRevision;
+    }
     while (!session.pendingCommands.empty() && session.pendingCommands.front().number <= report.lastCommandNumber)
         session.pendingCommands.pop_front();
     constexpr std::size_t commandsPerResponse = 2; // limits the response size; the rest follow in later responses
@@ -285,19 +286,7 @@ void Roster::watch(int seat)
     if (seat == m_watchedSeat)
         return;
     m_watchedSeat = seat;
-    m_reportsWithoutPreview = 0;
     m_labPreview.reset();
-    ++m_previewRevision;
-}
-
-/// Stores the preview of the watched student's lab from `report`, or counts a report without a preview. A few such
-/// reports are normal. The first report after the teacher starts watching has no preview, and the teacher's request for
-/// a preview may be lost.
-void Roster::updatePreview(const StudentReport& report)
-{
-    m_reportsWithoutPreview = report.labPreview ? 0 : std::min(m_reportsWithoutPreview + 1, missingPreviewsMax);
-    if (report.labPreview)
-        m_labPreview = report.labPreview;
     ++m_previewRevision;
 }
 

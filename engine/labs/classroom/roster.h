@@ -70,8 +70,6 @@ struct Seat {
     std::map<std::string, ExerciseResult> results;
     Time taskAssignedAt = zeroTime;
     TaskBlocker taskBlocker = TaskBlocker::None;
-    /// True if the student's client can download labs from the teacher. Older clients cannot.
-    bool canDownloadLabs = true;
 
     /// Returns the student's progress in the exercise `lab`, or nullptr if the student never began it. If there are
     /// several attempts, the order of preference is:
@@ -113,7 +111,7 @@ public:
     /// - Canceled: the teacher has removed the student from the class.
     /// - Unsupported: another window is using the student's session.
     Result<ReportResponse> report(const StudentReport& report, Time now);
-    void leave(const std::string& ticket, Time now, const std::string& clientId = {});
+    void leave(const std::string& ticket, Time now, const std::string& clientId);
     bool isSeated(const std::string& ticket) const { return m_sessionsByTicket.contains(ticket); }
 
     // The teacher's side. Unknown seat numbers are ignored.
@@ -135,9 +133,6 @@ public:
     int watchedSeat() const { return m_watchedSeat; }
     /// Returns the preview of the watched student's lab, or std::nullopt until the first preview arrives.
     const std::optional<LabPreview>& labPreview() const { return m_labPreview; }
-    /// Returns true if the watched student has sent several reports but no preview. The client is then assumed to be
-    /// too old to support previews.
-    bool cannotBeWatched() const { return !m_labPreview && m_reportsWithoutPreview >= missingPreviewsMax; }
 
     Audience& audience() { return m_audience; }
     const Audience& audience() const { return m_audience; }
@@ -173,16 +168,10 @@ private:
         std::string holder = {}, claimant = {};
         Time claimedAt = zeroTime;
 
-        bool isHeldByOtherThan(const std::string& clientId) const
-        {
-            return !holder.empty() && !clientId.empty() && holder != clientId;
-        }
+        bool isHeldByOtherThan(const std::string& clientId) const { return !holder.empty() && holder != clientId; }
     };
 
-    static constexpr int missingPreviewsMax = 4;
-
     Status claimSeat(SeatSession& session, const std::string& clientId, Time now);
-    void updatePreview(const StudentReport& report);
     static void storeBestResult(Seat& seat, Time now);
     std::string uniqueName(const std::string& wanted, int seat) const;
     void rename(Seat& seat, const std::string& enteredName);
@@ -202,7 +191,7 @@ private:
     std::map<std::string, std::string> m_ticketsByClientId;
     std::optional<LabPreview> m_labPreview; ///< The latest preview from the student whom the teacher is watching.
     std::uint64_t m_lastCommandNumber = 0, m_revision = 0, m_previewRevision = 0;
-    int m_watchedSeat = 0, m_reportsWithoutPreview = 0;
+    int m_watchedSeat = 0;
     int m_lastSeatNumber = 0;
     /// The time of the latest poll. It also serves as the timestamp of the teacher's actions.
     Time m_lastPollAt = zeroTime;

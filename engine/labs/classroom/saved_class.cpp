@@ -32,10 +32,7 @@ void writeSeat(json::Writer& out, const Seat& seat, const std::string& ticket)
     writeTimeIfSet(out, "heard", seat.lastContactAt);
     writeTimeIfSet(out, "done", seat.doneAt);
     classroom::writeJson(out.key("progress"), seat.progress);
-    out.key("hints").beginObject();
-    for (const auto& [lab, count] : seat.hintsSent)
-        out.field(lab, count);
-    out.endObject().key("results").beginArray();
+    out.key("hints").objectOf(seat.hintsSent).key("results").beginArray();
     for (const auto& [lab, result] : seat.results) {
         out.beginObject();
         writeTimeIfSet(out, "begun", result.begunAt);

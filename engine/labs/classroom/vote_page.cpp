@@ -22,6 +22,11 @@ std::string formatVoteMessages()
     add("idle", I18n::tr("You are in. The questions will appear here."));
     add("sending", I18n::tr("Sending your vote…"));
     add("counted", I18n::tr("Your vote is in. Look at the screen."));
+    add("edited", I18n::tr("This number does not count yet. Your vote is still %1."));
+    add("ended", I18n::tr("The talk has ended. Thank you for taking part."));
+    add("right", I18n::tr("The right answer"));
+    add("own", I18n::tr("Your vote"));
+    add("none", I18n::tr("You did not vote."));
     add("closed", I18n::tr("The vote is closed. Look at the screen."));
     add("offline", I18n::tr("No connection. This page keeps trying."));
     add("full", I18n::tr("The audience is full. This page keeps trying."));
@@ -38,8 +43,9 @@ std::string formatVotePage()
 <div aria-live="polite" aria-atomic="true"><p id="lead"></p><h1 id="caption">HA Lab</h1></div>
 <div id="choices" role="group" aria-labelledby="caption"></div>
 <form id="form" hidden><input id="number" inputmode="decimal" autocomplete="off" maxlength="12" required
-pattern="[0-9]*[.,]?[0-9]+" aria-labelledby="caption unit"><span id="unit"></span><button id="send">%2</button></form>
-<p id="status" role="status"%3></p><noscript>%4</noscript></main>
+aria-labelledby="caption unit" aria-describedby="refusal"><span id="unit"></span><button id="send">%2</button></form>
+<p id="refusal" role="alert"></p><p id="status" role="status"%3></p><div id="results" aria-live="polite"></div>
+<noscript>%4</noscript></main>
 <footer id="join" hidden>%5 <code id="command"></code></footer></html>
 )",
         {escapeHtml(I18n::language()), escapeHtml(I18n::tr("Vote", "a button")), formatVoteMessages(),

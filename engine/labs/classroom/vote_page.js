@@ -28,9 +28,12 @@ function makeVoterId() {
 
 const voter = load('voter') || store('voter', makeVoterId());
 let unsentVote = load('vote');
-let ballot = {title: '', lead: '', caption: '', question: '', choices: [], unit: '', open: false, answer: ''};
+let ballot = {title: '', lead: '', caption: '', question: '', choices: [], unit: '', open: false, answer: '',
+  refusal: '', results: [], ended: false};
 let problem = ''; // the name of a status message
 let shownControls = '';
+let shownResults = '[]';
+let isNumberEdited = false; // since the last vote
 let isWaiting = false;
 let timer = 0;
 
@@ -52,31 +55,56 @@ function renderControls() {
   }));
   byId('form').hidden = !ballot.question || ballot.choices.length > 0;
   byId('number').value = ballot.answer;
+  isNumberEdited = false;
+}
+
+function makeElement(name, text, className = '') {
+  return Object.assign(document.createElement(name), {textContent: text, className});
+}
+
+function renderResults() {
+  if (JSON.stringify(ballot.results) === shownResults) return;
+  shownResults = JSON.stringify(ballot.results);
+  const texts = byId('status').dataset;
+  byId('results').replaceChildren(...ballot.results.map(({prompt, right, own, isRight, reason}) => {
+    const answers = makeElement('dl', '');
+    answers.append(makeElement('dt', texts.right), makeElement('dd', right, 'right'),
+      makeElement('dt', texts.own), makeElement('dd', own || texts.none, isRight ? 'right' : ''));
+    const section = makeElement('section', '');
+    section.append(makeElement('h2', prompt), answers, makeElement('p', reason === ballot.caption ? '' : reason));
+    return section;
+  }));
 }
 
 function statusName(isUnsent) {
+  if (ballot.ended) return 'ended';
   if (problem) return problem;
   if (!ballot.question) return ballot.caption ? '' : 'idle';
   if (!ballot.open) return 'closed';
   if (isUnsent) return 'sending';
-  return ballot.answer ? 'counted' : '';
+  if (!ballot.answer) return '';
+  return !ballot.choices.length && (isNumberEdited || ballot.refusal) ? 'edited' : 'counted';
 }
 
+// Only a vote that the class has counted is shown as chosen.
 function render() {
   const isUnsent = ballot.open && unsentVote?.question === ballot.question;
-  const answer = isUnsent ? unsentVote.answer : ballot.answer;
   setText('title', ballot.title);
-  setText('lead', ballot.lead);
+  setText('lead', ballot.results.length ? '' : ballot.lead); // a result repeats the question itself
   setText('caption', ballot.caption || 'HA Lab');
   setText('unit', ballot.unit);
-  setText('status', byId('status').dataset[statusName(isUnsent)] || '');
   renderControls();
+  renderResults();
+  setText('refusal', isUnsent ? '' : ballot.refusal);
+  setText('status', (byId('status').dataset[statusName(isUnsent)] || '').replace('%1', ballot.answer));
+  if (!ballot.open) byId('number').value = ballot.answer;
   Array.from(byId('choices').children).forEach((button, index) => {
-    button.setAttribute('aria-pressed', answer === String(index));
+    button.setAttribute('aria-pressed', ballot.answer === String(index));
+    button.classList.toggle('unsent', isUnsent && unsentVote.answer === String(index));
   });
   for (const button of document.querySelectorAll('button')) button.setAttribute('aria-disabled', !ballot.open);
   byId('number').readOnly = !ballot.open;
-  byId('join').hidden = Boolean(ballot.question);
+  byId('join').hidden = Boolean(ballot.question) || ballot.ended;
 }
 
 // Returns the name of the problem, or an empty string.
@@ -114,6 +142,7 @@ async function poll() {
 
 function vote(answer) {
   if (!ballot.open) return;
+  isNumberEdited = false;
   unsentVote = store('vote', {question: ballot.question, answer});
   render();
   poll();
@@ -122,6 +151,10 @@ function vote(answer) {
 byId('form').addEventListener('submit', (event) => {
   event.preventDefault();
   vote(byId('number').value);
+});
+byId('number').addEventListener('input', () => {
+  isNumberEdited = true;
+  render();
 });
 document.addEventListener('visibilitychange', poll);
 addEventListener('online', poll);

@@ -1,14 +1,12 @@
 #include "drill/alert_paths.h"
 
 #include "base/append_unique.h"
-#include "base/ranges.h"
 #include "drill/scenario.h"
 #include "drill/texts.h"
 #include "prometheus/rules/heartbeat.h"
 #include "promql/engine.h"
-#include "settings/alert_condition.h"
 #include "settings/alert_labels.h"
-#include "settings/exporters.h"
+#include "settings/metric_sources.h"
 
 #include <algorithm>
 #include <array>
@@ -71,7 +69,7 @@ bool storesMetric(const ServerInventory::Prometheus& server, const ServerInvento
     if (condition.metric() == "up")
         return true;
     const auto& jobs = server.config.scrapeConfigs;
-    const auto job = std::ranges::find(jobs, target.scrapePool, &prometheus::ScrapeConfig::jobName);
+    const auto job = std::ranges::find(jobs, target.job, &prometheus::ScrapeConfig::jobName);
     model::Labels series = condition.seriesOf(target.labels, {{model::metricNameLabel, condition.metric()}});
     return !target.isDown && (job == jobs.end() || prometheus::relabel(series, job->metricRelabelConfigs));
 }
@@ -83,24 +81,29 @@ bool dependsOnOneExporter(const AlertSource& source, const ServerInventory::Targ
     static constexpr auto localPrefixes =
         std::to_array<std::string_view>({"up", "scrape", "node", "container", "machine", "process", "go", "windows"});
     return !target.machine.empty() && target.server.empty() &&
-        !containsValue(localPrefixes, metric.substr(0, metric.find('_'))) && metric.find(':') == std::string::npos &&
-        source.rule->expr.find("absent") == std::string::npos &&
+        !std::ranges::contains(localPrefixes, metric.substr(0, metric.find('_'))) &&
+        metric.find(':') == std::string::npos && source.rule->expr.find("absent") == std::string::npos &&
         std::ranges::all_of(source.server->targets, [&](const ServerInventory::Target& other) {
-            return other.scrapePool != target.scrapePool || other.machine == target.machine;
+            return other.job != target.job || other.machine == target.machine;
         });
 }
 
-/// Groups the scrape targets that match an alerting rule by their `instance` label. `rule` holds the rule's copies on
-/// the Prometheus servers. Each returned group has one AlertSource per Prometheus that scrapes the instance. Skips
-/// targets that `isCandidate` rejects.
-std::vector<Sources> groupSourcesByInstance(
-    const Sources& rule, const std::function<bool(const ServerInventory::Target&)>& isCandidate)
+/// Groups the representative targets that likely have the metric of an alerting rule by their `instance` label. `rule`
+/// holds the rule's copies on the Prometheus servers. Each returned group has one AlertSource per Prometheus that
+/// scrapes the instance. `wantsServers` selects either the targets that are servers of the cluster, or the others.
+std::vector<Sources> groupSourcesByInstance(const Sources& rule, bool isRecorded, bool wantsServers)
 {
     std::map<std::string_view, Sources> found;
     for (const AlertSource& source : rule) {
         const deploy::AlertCondition condition(source.rule->expr);
-        for (const ServerInventory::Target& target : source.server->targets) {
-            if (!isCandidate(target) || !condition.mayMatchTarget(target.labels) ||
+        std::vector<const ServerInventory::Target*> targets;
+        for (const ServerInventory::Target& target : source.server->targets)
+            if (target.isRepresentative)
+                targets.push_back(&target);
+        for (const deploy::MetricSource& match :
+            deploy::findMetricSources({targets.begin(), targets.end()}, condition, isRecorded)) {
+            const ServerInventory::Target& target = *targets[match.index];
+            if (!match.isLikely || target.server.empty() == wantsServers ||
                 !storesMetric(*source.server, target, condition))
                 continue;
             Sources& sources = found[target.labels.get("instance")];
@@ -124,10 +127,8 @@ struct RuleTargets {
     bool isSelfMonitoring = false; ///< The rule monitors Prometheus or Alertmanager.
 };
 
-/// Selects the scrape targets with which the drill tests an alerting rule. If the rule's expression names no targets,
-/// uses each job that names the metric's exporter. A job that names none counts if its name contains the metric's
-/// prefix, such as "node" for node_load1. If no job matches, the rule is
-/// tested without a target, because a wrong guess could produce a false finding.
+/// Selects the scrape targets with which the drill tests an alerting rule. If no target likely has its metric, the rule
+/// is tested without a target, because a wrong guess could produce a false finding.
 RuleTargets findRuleTargets(Sources rule, const ServerInventory& servers)
 {
     const deploy::AlertCondition condition(rule.front().rule->expr);
@@ -135,21 +136,16 @@ RuleTargets findRuleTargets(Sources rule, const ServerInventory& servers)
     const auto isRecording = [&](const ServerInventory::Prometheus& server) {
         return !metric.empty() && hasRecordingRule(server, metric);
     };
-    if (std::ranges::any_of(servers.prometheus, isRecording))
+    const bool isRecorded = std::ranges::any_of(servers.prometheus, isRecording);
+    if (isRecorded)
         std::erase_if(rule, [&](const AlertSource& source) { return !isRecording(*source.server); });
     if (rule.empty() || condition.readsServerMetric())
         return {.instances = rule.empty() ? std::vector<Sources>() : std::vector<Sources>(1, rule),
             .isSelfMonitoring = true};
-    const deploy::KnownExporter* exporter = condition.selectsTargets() ? nullptr : deploy::findExporterOfMetric(metric);
-    auto matching = groupSourcesByInstance(rule, [&](const ServerInventory::Target& target) {
-        if (exporter != nullptr && !target.exporter.empty())
-            return target.exporter == exporter->id;
-        return target.server.empty() && condition.likelyReadsJob(target.scrapePool, target.isProbe);
-    });
+    auto matching = groupSourcesByInstance(rule, isRecorded, false);
     if (!matching.empty())
         return {.instances = std::move(matching)};
-    const auto serverInstances =
-        groupSourcesByInstance(rule, [&](const ServerInventory::Target& target) { return !target.server.empty(); });
+    const auto serverInstances = groupSourcesByInstance(rule, isRecorded, true);
     const auto sizeOf = [](const Sources& sources) { return sources.size(); };
     if (!condition.selectsTargets() || serverInstances.empty())
         return {.instances = std::vector<Sources>(1, rule)};
@@ -190,7 +186,7 @@ std::string matchRoutes(AlertPath& path, const model::Labels& labels, const Serv
         if (server.config.receiver(options.receiver)->integrations.empty())
             continue;
         path.routes.push_back(route);
-        if (!options.groupByAll && !containsValue(options.groupBy, model::alertNameLabel))
+        if (!options.groupByAll && !std::ranges::contains(options.groupBy, model::alertNameLabel))
             appendUnique(path.sharedGroupKeys, route->groupKey(route->groupLabels(labels)));
     }
     for (const alertmanager::InhibitRuleConfig& rule : server.config.inhibitRules)

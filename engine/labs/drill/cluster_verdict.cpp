@@ -1,7 +1,6 @@
 #include "drill/cluster_verdict.h"
 
 #include "base/i18n.h"
-#include "base/ranges.h"
 #include "base/text.h"
 #include "drill/texts.h"
 
@@ -59,8 +58,7 @@ FailureEffect unavoidableEffect(FailedPart part, DrillPromise promise)
 {
     if (promise == DrillPromise::Once && part == FailedPart::GossipLink)
         return FailureEffect::IntendedDuplicate;
-    const bool isLoss =
-        promise == DrillPromise::Notified && !isListedOnlyIfBroken(part) && part != FailedPart::TwoParts;
+    const bool isLoss = promise == DrillPromise::Notified && !isListedOnlyIfBroken(part);
     return isLoss ? FailureEffect::NoPage : FailureEffect::OnePage;
 }
 
@@ -105,8 +103,8 @@ VerdictRow worseRow(const VerdictRow& a, const VerdictRow& b)
 
 VerdictRow judgeHeartbeat(const DrillReport& report, bool hasHeartbeat)
 {
-    const bool isInDoubt = std::ranges::any_of(
-        report.doubts, [](const DrillDoubt& doubt) { return containsValue(doubt.promises, DrillPromise::Noticed); });
+    const bool isInDoubt = std::ranges::any_of(report.doubts,
+        [](const DrillDoubt& doubt) { return std::ranges::contains(doubt.promises, DrillPromise::Noticed); });
     const VerdictTone tone = hasHeartbeat ? VerdictTone::Good : VerdictTone::Warning;
     return {.part = FailedPart::Everything,
         .effect = hasHeartbeat ? FailureEffect::HeartbeatStops : FailureEffect::Unnoticed,

@@ -1,7 +1,7 @@
 #pragma once
 
 // What every view says about a cluster: one sentence, one row for each part that can fail, and the problems with their
-// causes. The window, `halab drill`, an export and `halab pair` all show this value, which rootcause/judge.h builds.
+// causes. The window, `halab drill`, an export and `halab pair` all show this value, which verdict/judge.h builds.
 // The texts are translated, and contain names from the user's files.
 
 #include "drill/report.h"

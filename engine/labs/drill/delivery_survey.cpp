@@ -4,12 +4,14 @@
 #include "base/durations.h"
 #include "base/i18n.h"
 #include "base/text.h"
+#include "drill/idle_targets.h"
 #include "drill/run_simulator.h"
 #include "drill/test_files.h"
 #include "drill/texts.h"
 #include "explain/weekly_schedule.h"
 #include "host/vocabulary.h"
 #include "host/world.h"
+#include "tracking/event_fields.h"
 
 #include <algorithm>
 #include <array>
@@ -60,7 +62,7 @@ void recordProbeEvent(std::vector<DeliveryProbe>& probes, const Event& event)
     const bool isAboutAlert = event.kind == kind::alertFiring || event.kind == kind::alertReceived;
     if (!isAboutAlert && event.kind != kind::notificationFailed && event.reason != reason::inhibited)
         return;
-    const auto index = findTestAlertIndex(event.fieldText(isAboutAlert ? "labels" : "group"));
+    const auto index = findTestAlertIndex(isAboutAlert ? field::labels(event) : field::group(event));
     if (!index || *index >= probes.size())
         return;
     DeliveryProbe& probe = probes[*index];
@@ -68,8 +70,7 @@ void recordProbeEvent(std::vector<DeliveryProbe>& probes, const Event& event)
     if (event.kind == kind::alertReceived)
         probe.alertmanagers.insert(event.node);
     else if (event.kind == kind::notificationFailed)
-        probe.errors.try_emplace(
-            {event.fieldText("receiver"), event.fieldText("integration")}, event.fieldText("error"));
+        probe.errors.try_emplace({field::receiver(event), field::integration(event)}, field::error(event));
     else if (!isAboutAlert)
         probe.isInhibited = true;
 }
@@ -78,12 +79,11 @@ Status runProbes(Scenario scenario, const ServerInventory& servers, std::vector<
     const std::function<bool()>& isCancelled)
 {
     std::vector<TestRule> rules;
-    std::set<std::string> heartbeats;
     Duration detection{}, groupWait{};
     for (std::size_t i = 0; i < std::min(probes.size(), probesMax); ++i) {
         const AlertPath& path = *probes[i].paths.front();
         if (path.isHeartbeat)
-            heartbeats.insert(path.alertName);
+            appendUnique(scenario.heartbeats, path.alertName);
         if (path.dropsTestLabels())
             continue;
         for (const AlertSource& source : path.sources) {
@@ -93,8 +93,15 @@ Status runProbes(Scenario scenario, const ServerInventory& servers, std::vector<
         for (const alertmanager::Route* route : path.routes)
             groupWait = std::max(groupWait, route->options().groupWait);
     }
-    for (const ServerInventory::Prometheus& server : servers.prometheus)
-        removeRules(scenario.cluster, server, [&](const std::string& name) { return !heartbeats.contains(name); });
+    for (const ServerInventory::Prometheus& server : servers.prometheus) {
+        std::set<std::string> removed;
+        for (const prometheus::RuleGroupConfig& group : server.groups)
+            for (const prometheus::RuleConfig& rule : group.rules)
+                if (!std::ranges::contains(scenario.heartbeats, rule.name()))
+                    removed.insert(rule.name());
+        removeRules(scenario.cluster, server, [&](const std::string& name) { return removed.contains(name); });
+        dropIdleTargets(scenario, server, removed, rules);
+    }
     HALAB_TRY(installTestRules(scenario.cluster, servers, rules));
     RunSimulator simulator(scenario, [&](const Event& event) { recordProbeEvent(probes, event); });
     HALAB_TRY(simulator.startStatus());

@@ -1,7 +1,6 @@
 #include "drill/drill.h"
 
 #include "base/i18n.h"
-#include "base/ranges.h"
 #include "drill/caching_run_simulator.h"
 #include "drill/failure_effects.h"
 #include "drill/findings.h"
@@ -191,9 +190,11 @@ void Drill::State::planSingles()
         return;
     std::size_t number = 0;
     for (const DrillFailure& failure : listSingleFailures(*scenario, *evaluator)) {
-        const bool isRequestedKind = (options.kinds.empty() || containsValue(options.kinds, failure.kind)) &&
+        const bool isRequestedKind = (options.kinds.empty() || std::ranges::contains(options.kinds, failure.kind)) &&
             (!options.hasOnlyTypicalFailures || isTypicalFailure(scenario->cluster, failure));
-        const auto isRequestedName = [&](const std::string& name) { return containsValue(options.targetNames, name); };
+        const auto isRequestedName = [&](const std::string& name) {
+            return std::ranges::contains(options.targetNames, name);
+        };
         if (isRequestedKind && (options.targetNames.empty() || std::ranges::any_of(failure.names, isRequestedName)) &&
             (wantsPairs() || isInShard(number++)))
             addRow({failure}, requestedPromises());

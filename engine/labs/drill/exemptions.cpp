@@ -1,7 +1,6 @@
 #include "drill/exemptions.h"
 
 #include "alertmanager/defaults.h"
-#include "base/ranges.h"
 #include "drill/texts.h"
 
 #include <algorithm>
@@ -75,7 +74,8 @@ bool Exemptions::hasPathTo(const std::string& receiver) const
 bool Exemptions::isGossipCut() const
 {
     const auto isGossipLink = [&](const auto& ends) {
-        return containsValue(m_alertmanagers, ends.first) && containsValue(m_alertmanagers, ends.second);
+        return std::ranges::contains(m_alertmanagers, ends.first) &&
+            std::ranges::contains(m_alertmanagers, ends.second);
     };
     return hasFailure(DrillFailure::Kind::BlockUdp) || std::ranges::any_of(m_effects.cutLinks, isGossipLink);
 }
@@ -95,7 +95,7 @@ bool Exemptions::isSenderLost(const DrillNotification& first) const
             at <= first.at + receiverDelay(first.receiverNode) + gossipPropagationTime;
     };
     for (const DrillFailure& failure : m_run.failures)
-        if (failure.kind == DrillFailure::Kind::RollingRestart && containsValue(failure.names, first.sender))
+        if (failure.kind == DrillFailure::Kind::RollingRestart && std::ranges::contains(failure.names, first.sender))
             return isNearSendTime(m_run.failureStart +
                 (std::ranges::find(failure.names, first.sender) - failure.names.begin()) * failure.delay);
     return (m_effects.interrupted.contains(first.sender) || m_effects.isCut(first.sender, first.receiverNode)) &&

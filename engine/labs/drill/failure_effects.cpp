@@ -1,7 +1,5 @@
 #include "drill/failure_effects.h"
 
-#include "base/ranges.h"
-
 #include <algorithm>
 
 namespace halab::drill {
@@ -38,7 +36,7 @@ bool restartsEveryPrometheus(const DrillCluster& cluster, const std::vector<Dril
         return std::ranges::any_of(failures, [&](const DrillFailure& failure) {
             return (failure.kind == DrillFailure::Kind::Restart ||
                        failure.kind == DrillFailure::Kind::RollingRestart) &&
-                containsValue(failure.names, node);
+                std::ranges::contains(failure.names, node);
         });
     });
 }

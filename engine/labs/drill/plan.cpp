@@ -2,7 +2,6 @@
 
 #include "base/append_unique.h"
 #include "base/i18n.h"
-#include "base/ranges.h"
 #include "base/text.h"
 #include "cluster/nodes/wiring.h"
 #include "drill/failure_effects.h"
@@ -87,7 +86,7 @@ void addMachineOrZoneFailures(
     const DrillNodeNames balancers = findUsedBalancers(cluster);
     std::erase_if(domains, [&](const std::string& domain) {
         return std::ranges::none_of(nodesAt(cluster, isZone, domain),
-            [&](const std::string& node) { return isServer(cluster, node) || containsValue(balancers, node); });
+            [&](const std::string& node) { return isServer(cluster, node) || std::ranges::contains(balancers, node); });
     });
     const auto isSingleMachine = [&](const std::string& zone) {
         const DrillNodeNames nodes = nodesAt(cluster, true, zone);
@@ -141,7 +140,7 @@ bool makesRequestsHang(const Scenario& scenario, const DrillFailure& failure)
 {
     const bool waitsLong = scenario.sendTimeout > std::chrono::seconds{10};
     const auto affects = [&](lab::NodeKind kind) {
-        return containsValue(nodesOf(scenario.cluster, kind), failure.names.front());
+        return std::ranges::contains(nodesOf(scenario.cluster, kind), failure.names.front());
     };
     return sectionOf({failure}) == DrillRow::Section::Machines || failure.kind == FailureKind::MachinePartition ||
         failure.kind == FailureKind::ZonePartition ||
@@ -263,8 +262,8 @@ FailedPart failedPartOf(const DrillCluster& cluster, const std::vector<DrillFail
         return failures.empty() ? FailedPart::Nothing : FailedPart::TwoParts;
     const DrillFailure& failure = failures.front();
     const auto affectsOnly = [&](lab::NodeKind kind) {
-        return std::ranges::all_of(
-            failure.names, [&](const std::string& name) { return containsValue(nodesOf(cluster, kind), name); });
+        return std::ranges::all_of(failure.names,
+            [&](const std::string& name) { return std::ranges::contains(nodesOf(cluster, kind), name); });
     };
     switch (failure.kind) {
     case FailureKind::MachineOff:
@@ -367,8 +366,8 @@ void addPlanNotes(const Scenario& scenario, const PromiseEvaluator& evaluator, D
             std::ranges::none_of(evaluator.expectedNotifications(), isForAlert))
             undelivered.push_back(scenario.alerts[i].name);
     }
-    std::erase_if(
-        unused, [used = evaluator.usedReceivers()](const std::string& node) { return containsValue(used, node); });
+    std::erase_if(unused,
+        [used = evaluator.usedReceivers()](const std::string& node) { return std::ranges::contains(used, node); });
     for (const lab::NodeSpec& node : scenario.cluster.nodes)
         if (node.start && node.machine.empty() && isServer(scenario.cluster, node.name))
             unplaced.push_back(node.name);

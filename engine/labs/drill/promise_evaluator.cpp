@@ -1,12 +1,11 @@
 #include "drill/promise_evaluator.h"
 
 #include "base/append_unique.h"
-#include "base/ranges.h"
 #include "drill/exemptions.h"
 #include "drill/failure_effects.h"
 #include "drill/texts.h"
 #include "explain/notification_count.h"
-#include "explain/notification_kind.h"
+#include "tracking/notification_kind.h"
 
 #include <algorithm>
 #include <set>
@@ -34,7 +33,7 @@ bool isUndetectable(const DrillCluster& cluster, const DrillFailure& failure)
         for (const auto& [first, second] : effects.cutLinks)
             ends.insert({first, second});
         return !ends.empty() && ends.size() < members.size() &&
-            std::ranges::all_of(ends, [&](const std::string& node) { return containsValue(members, node); });
+            std::ranges::all_of(ends, [&](const std::string& node) { return std::ranges::contains(members, node); });
     }
     return failure.kind == Kind::Restart || failure.kind == Kind::RollingRestart || failure.kind == Kind::SlowReceiver;
 }
@@ -140,7 +139,7 @@ bool PromiseEvaluator::isDeliveredHeartbeat(const DrillNotification& notificatio
 {
     return !notification.receiverNode.empty() &&
         std::ranges::any_of(notification.firingNames,
-            [&](const std::string& name) { return containsValue(m_scenario.heartbeats, name); });
+            [&](const std::string& name) { return std::ranges::contains(m_scenario.heartbeats, name); });
 }
 
 std::vector<DrillNotification> PromiseEvaluator::deliveriesOf(
@@ -150,7 +149,7 @@ std::vector<DrillNotification> PromiseEvaluator::deliveriesOf(
     std::vector<DrillNotification> out;
     std::ranges::copy_if(result.notifications, std::back_inserter(out), [&](const DrillNotification& notification) {
         const bool containsAlert = testAlert.role == DrillTestAlert::Role::SharedGroup
-            ? notification.at >= testAlert.startsAt && containsValue(notification.firingNames, testAlert.name)
+            ? notification.at >= testAlert.startsAt && std::ranges::contains(notification.firingNames, testAlert.name)
             : notification.alertIndex == alert;
         return containsAlert && !notification.receiverNode.empty() &&
             (sameDestinationAs == nullptr || hasSameDestination(notification, *sameDestinationAs));
@@ -237,9 +236,10 @@ PromiseResult PromiseEvaluator::checkTruthful(const DrillRun& run, const RunResu
 {
     PromiseResult out{.isEvaluated = true};
     for (const DrillNotification& notification : result.notifications)
-        if (explain::classify({.saysResolved = notification.resolved > 0,
-                .isAlertStillActive = notification.alertIndex &&
-                    *notification.alertIndex < m_scenario.alerts.size()}) == explain::NotificationKind::FalseResolved &&
+        if (tracking::classify({.saysResolved = notification.resolved > 0,
+                .isAlertStillActive =
+                    notification.alertIndex && *notification.alertIndex < m_scenario.alerts.size()}) ==
+                tracking::NotificationKind::FalseResolved &&
             !notification.receiverNode.empty() && (run.failures.empty() || notification.at >= run.failureStart))
             out.violations.push_back({.alertIndex = notification.alertIndex, .offending = notification});
     return out;
@@ -253,7 +253,7 @@ PromiseResult PromiseEvaluator::checkSilenced(const DrillRun& run, const RunResu
     const bool isConclusive = std::ranges::any_of(
         m_expectedNotifications, [](const DrillNotification& expected) { return expected.alertIndex == 0U; });
     for (std::size_t i = 0; i < m_scenario.alerts.size() && isConclusive; ++i) {
-        if (!isSilenced(m_scenario.alerts[i]) || !containsValue(result.silenceComments, std::to_string(i)))
+        if (!isSilenced(m_scenario.alerts[i]) || !std::ranges::contains(result.silenceComments, std::to_string(i)))
             continue;
         out.isEvaluated = true;
         for (const DrillNotification& notification : deliveriesOf(result, i))
@@ -267,7 +267,7 @@ bool PromiseEvaluator::revealsFailure(const DrillNotification& notification) con
 {
     const auto isInBaseline = [&](const std::string& name) {
         return std::ranges::any_of(m_baseline.notifications, [&](const DrillNotification& baseline) {
-            return baseline.groupKey == notification.groupKey && containsValue(baseline.firingNames, name);
+            return baseline.groupKey == notification.groupKey && std::ranges::contains(baseline.firingNames, name);
         });
     };
     const auto isAsLarge = [&](const DrillNotification& baseline) {

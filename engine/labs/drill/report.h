@@ -111,7 +111,6 @@ struct DrillFinding {
     std::vector<std::string> alerts = {}, receivers = {};
     std::vector<std::size_t> rows = {}; ///< Indexes of all DrillReport::rows that show this finding.
     std::string receiverNode = {}; ///< The node that stands for `receiver`.
-    std::size_t ruleCount = 0; ///< The number of alerting rules that the test alerts in `alerts` represent.
     bool losesAllAlerts = false; ///< See PromiseResult::losesAllAlerts. False if the user has only one rule.
     bool isAccepted = false; ///< The user has accepted the finding, so it decides neither outcome nor headline.
 

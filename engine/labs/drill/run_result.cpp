@@ -5,6 +5,7 @@
 #include "drill/scenario.h"
 #include "host/vocabulary.h"
 #include "host/world.h"
+#include "tracking/event_fields.h"
 
 #include <charconv>
 
@@ -14,14 +15,6 @@ namespace {
 
 /// Reads a number of nanoseconds. A double is exact for durations of a few hours.
 Duration durationFromJson(const json::Value& value) { return Duration{static_cast<Duration::rep>(value.numberOr(0))}; }
-
-void writeStringArray(json::Writer& out, const std::vector<std::string>& texts)
-{
-    out.beginArray();
-    for (const std::string& text : texts)
-        out.string(text);
-    out.endArray();
-}
 
 std::vector<std::string> readStringArray(const json::Value& list)
 {
@@ -50,7 +43,7 @@ std::string serializeRunResult(const RunResult& result)
 {
     json::Writer out;
     out.beginObject().key("until").integer(result.failureEnd.count()).key("end").integer(result.end.count());
-    writeStringArray(out.key("silences"), result.silenceComments);
+    out.key("silences").stringArray(result.silenceComments);
     out.key("fired").beginObject();
     for (const auto& [name, at] : result.lastFiredAt)
         out.key(name).integer(at.count());
@@ -64,7 +57,7 @@ std::string serializeRunResult(const RunResult& result)
         out.string(notification.receiverNode)
             .integer(notification.alertIndex ? static_cast<std::int64_t>(*notification.alertIndex) : -1)
             .string(notification.groupKey);
-        writeStringArray(out, notification.firingNames);
+        out.stringArray(notification.firingNames);
         out.integer(notification.firing).integer(notification.resolved).endArray();
     }
     return out.endArray().endObject().take();
@@ -110,16 +103,16 @@ void RunRecorder::onSend(const Event& event, Duration at)
     if (m_result.notifications.size() >= notificationsMax)
         return;
     m_indexBySendEvent[event.id] = m_result.notifications.size();
-    const std::string group = event.fieldText("group");
+    const std::string group = field::group(event);
     const auto alert = findTestAlertIndex(group);
     m_result.notifications.push_back({.at = at,
         .sender = event.node,
-        .receiver = event.fieldText("receiver"),
-        .integration = event.fieldText("integration"),
+        .receiver = field::receiver(event),
+        .integration = field::integration(event),
         .alertIndex = alert,
         .groupKey = alert ? std::string() : group,
-        .firing = static_cast<int>(event.fieldInteger("firing")),
-        .resolved = static_cast<int>(event.fieldInteger("resolved"))});
+        .firing = static_cast<int>(field::firing(event)),
+        .resolved = static_cast<int>(field::resolved(event))});
 }
 
 void RunRecorder::onEvent(const Event& event)
@@ -136,13 +129,13 @@ void RunRecorder::onEvent(const Event& event)
         }
     } else if (event.kind == kind::notificationSent) {
         if (found != m_indexBySendEvent.end() && !m_result.notifications[found->second].alertIndex &&
-            event.fieldInteger("firing") > 0)
-            m_result.notifications[found->second].firingNames = splitAt(event.fieldText("firing_names"), ',');
+            field::firing(event) > 0)
+            m_result.notifications[found->second].firingNames = field::firingNames(event);
     } else if (event.kind == kind::alertFiring) {
-        if (event.fieldText("labels").find(testLabel) == std::string::npos)
-            m_result.lastFiredAt[event.fieldText("alertname")] = at;
+        if (field::labels(event).find(testLabel) == std::string::npos)
+            m_result.lastFiredAt[field::alertName(event)] = at;
     } else if (event.kind == kind::silenceCreated) {
-        m_result.silenceComments.push_back(event.fieldText("comment"));
+        m_result.silenceComments.push_back(field::comment(event));
     }
 }
 

@@ -5,8 +5,8 @@
 
 #include "base/result.h"
 #include "drill/failure.h"
-#include "explain/delivery_tracker.h"
 #include "host/trace.h"
+#include "tracking/delivery_tracker.h"
 
 #include <array>
 #include <map>
@@ -69,7 +69,7 @@ private:
     RunResult m_result;
     /// Maps the ID of a notification's send event to the notification's index in RunResult::notifications.
     std::map<EventId, std::size_t> m_indexBySendEvent;
-    explain::DeliveryTracker m_deliveries;
+    tracking::DeliveryTracker m_deliveries;
 };
 
 } // namespace halab::drill

@@ -2,11 +2,11 @@
 
 #include "base/append_unique.h"
 #include "base/i18n.h"
-#include "base/ranges.h"
 #include "cluster/nodes/kinds.h"
 #include "cluster/nodes/wiring.h"
 #include "drill/failure_effects.h"
 #include "drill/idle_rules.h"
+#include "drill/idle_targets.h"
 #include "drill/test_files.h"
 #include "drill/texts.h"
 #include "host/world.h"
@@ -151,7 +151,7 @@ std::vector<TestRule> addTestAlerts(const std::vector<AlertPath>& paths, Scenari
         for (const Duration startsAt : {at - leadTime / 2, at, at + lateAlertOffset})
             addTestAlert(path, Part::Plain, startsAt, scenario, out);
         // Two test alerts in one group would wait for each other.
-        const auto isTaken = [&](const std::string& group) { return containsValue(usedGroups, group); };
+        const auto isTaken = [&](const std::string& group) { return std::ranges::contains(usedGroups, group); };
         if (!path.sharedGroupKeys.empty() && std::ranges::none_of(path.sharedGroupKeys, isTaken)) {
             usedGroups.insert(usedGroups.end(), path.sharedGroupKeys.begin(), path.sharedGroupKeys.end());
             addTestAlert(path, Part::SharedGroup, at + lateAlertOffset, scenario, out);
@@ -193,7 +193,7 @@ std::vector<std::string> findUnrelatedAlertmanagers(
     const DrillNodeNames all = nodesOf(cluster, lab::NodeKind::Alertmanager);
     DrillNodeNames out = all;
     for (const lab::LinkView& link : lab::wiringOf(exercise))
-        if (link.layer == lab::LinkLayer::Alert && containsValue(senders, link.from))
+        if (link.layer == lab::LinkLayer::Alert && std::ranges::contains(senders, link.from))
             std::erase_if(out, [&](const std::string& node) { return groups.at(node) == groups.at(link.to); });
     return out == all ? DrillNodeNames() : out;
 }
@@ -207,12 +207,25 @@ std::vector<std::string> findJobsWithoutTargets(const ServerInventory& servers)
                 appendUnique(scraped, target.server);
         for (const prometheus::ScrapeConfig& job : server.config.scrapeConfigs)
             if (job.staticConfigs.empty() &&
-                std::ranges::count(server.targets, job.jobName, &ServerInventory::Target::scrapePool) == 0)
+                std::ranges::count(server.targets, job.jobName, &ServerInventory::Target::job) == 0)
                 appendUnique(out, job.jobName);
     }
     if (scraped.size() == servers.prometheus.size() + servers.alertmanagers.size())
         out.clear();
     return out;
+}
+
+/// Removes the rules and targets of `server` that cannot change the drill's result, if there are many.
+void removeIdleWork(const ServerInventory::Prometheus& server, const std::vector<TestRule>& rules, Scenario& scenario)
+{
+    const auto idleRules = findIdleRules(server);
+    if (idleRules.size() >= idleRulesMin) {
+        removeRules(scenario.cluster, server, [&](const std::string& name) { return idleRules.contains(name); });
+        appendUnique(scenario.assumptions, I18n::tr("Rules whose metrics no stand-in exports are not evaluated."));
+    }
+    if (dropIdleTargets(scenario, server, idleRules, rules))
+        appendUnique(scenario.assumptions,
+            I18n::tr("Healthy targets that no failure reaches and no rule counts are not scraped."));
 }
 
 void addScenarioAssumptions(const std::vector<AlertPath>& paths, Scenario& scenario)
@@ -228,7 +241,7 @@ void addScenarioAssumptions(const std::vector<AlertPath>& paths, Scenario& scena
         if (!path.assumedLabels.empty())
             labels.push_back(path.alertName + path.assumedLabels.toString());
     }
-    std::erase_if(equivalent, [&](const std::string& name) { return containsValue(copied, name); });
+    std::erase_if(equivalent, [&](const std::string& name) { return std::ranges::contains(copied, name); });
     const auto addAssumption = [&](const std::vector<std::string>& names, const std::string& sentence) {
         if (!names.empty())
             scenario.assumptions.push_back(formatText(sentence, {formatShortList(names)}));
@@ -294,10 +307,7 @@ Result<Scenario> buildScenario(DrillCluster cluster, std::uint64_t seed)
     const auto rulePaths = findRulePaths(*servers);
     addLongHoldAlerts(rulePaths, paths, out, rules);
     for (const ServerInventory::Prometheus& server : servers->prometheus)
-        if (const auto idle = findIdleRules(server); idle.size() >= idleRulesMin) {
-            removeRules(out.cluster, server, [&](const std::string& name) { return idle.contains(name); });
-            appendUnique(out.assumptions, I18n::tr("Rules whose metrics no stand-in exports are not evaluated."));
-        }
+        removeIdleWork(server, rules, out);
     HALAB_TRY(installTestRules(out.cluster, *servers, rules));
     addScenarioAssumptions(paths, out);
     return out;

@@ -1,7 +1,6 @@
 #include "drill/scheduled_actions.h"
 
 #include "base/json.h"
-#include "base/ranges.h"
 #include "base/rfc3339.h"
 #include "cluster/nodes/faults.h"
 #include "drill/failure_effects.h"
@@ -85,7 +84,8 @@ void addSilences(const Scenario& scenario, const DrillRun& run, std::vector<Sche
         DrillNodeNames nodes = nodesOf(scenario.cluster, lab::NodeKind::Alertmanager);
         const FailureEffects effects(scenario.cluster, run.failures);
         std::erase_if(nodes, [&](const std::string& node) {
-            return (isLater && effects.down.contains(node)) || containsValue(scenario.unrelatedAlertmanagers, node);
+            return (isLater && effects.down.contains(node)) ||
+                std::ranges::contains(scenario.unrelatedAlertmanagers, node);
         });
         if (!nodes.empty())
             out.push_back({.at = isLater ? run.failureStart + laterSilenceDelay : initialSilenceTime,

@@ -6,6 +6,7 @@
 #include "cluster/nodes/alertmanager_defaults.h"
 #include "cluster/nodes/headless_cluster.h"
 #include "cluster/nodes/names.h"
+#include "drill/representative_targets.h"
 #include "prometheus/config/external_labels.h"
 #include "prometheus/config/load.h"
 #include "prometheus/flags/options.h"
@@ -73,10 +74,6 @@ bool readTargets(
     const json::Value& activeTargets = response["data"]["activeTargets"];
     const lab::NodeNameResolver names(nodes);
     const lab::NodeSpec& scraper = *std::ranges::find(nodes, server.name, &lab::NodeSpec::name);
-    const auto isServer = [&](const std::string& name) {
-        const lab::NodeKind kind = std::ranges::find(nodes, name, &lab::NodeSpec::name)->kind;
-        return kind == lab::NodeKind::Prometheus || kind == lab::NodeKind::Alertmanager;
-    };
     bool areScraped = true;
     server.targets.clear();
     for (std::size_t i = 0; i < activeTargets.size(); ++i) {
@@ -85,18 +82,28 @@ bool readTargets(
         if (const auto* labels = entry["labels"].object())
             for (const auto& [name, value] : *labels)
                 target.labels.set(name, value.text());
-        target.scrapePool = entry["scrapePool"].text();
-        target.exporter = entry["discoveredLabels"][deploy::exporterLabel].text();
+        target.job = entry["scrapePool"].text();
         target.scrapeInterval =
             parseDuration(entry["scrapeInterval"].text()).value_or(server.config.global.scrapeInterval);
         target.isDown = entry["health"].text() == "down";
-        target.isProbe = entry["scrapeUrl"].text().find("target=") != std::string::npos;
-        if (const auto url = parseUrl(entry["scrapeUrl"].text()))
-            for (const std::string& name : names.resolve(scraper, Endpoint{url->host, url->portOrDefault()})) {
-                target.server = isServer(name) ? name : target.server;
-                target.node = name;
-                target.machine = std::ranges::find(nodes, name, &lab::NodeSpec::name)->machine;
+        const Url url = parseUrl(entry["scrapeUrl"].text()).value_or(Url());
+        std::string_view serverProgram;
+        for (const std::string& name : names.resolve(scraper, Endpoint{url.host, url.portOrDefault()})) {
+            const lab::NodeSpec& node = *std::ranges::find(nodes, name, &lab::NodeSpec::name);
+            if (node.kind == lab::NodeKind::Prometheus || node.kind == lab::NodeKind::Alertmanager) {
+                target.server = name;
+                serverProgram = node.kind == lab::NodeKind::Prometheus ? "prometheus" : "alertmanager";
             }
+            target.node = name;
+            target.machine = node.machine;
+        }
+        target.programs.insert(
+            deploy::identifyProgram({.job = target.job,
+                                        .address = url.host + ":" + std::to_string(url.portOrDefault()),
+                                        .path = url.path,
+                                        .declaredExporter = entry["discoveredLabels"][deploy::exporterLabel].text(),
+                                        .isProbe = entry["scrapeUrl"].text().find("target=") != std::string::npos},
+                [&](std::string_view /*address*/) { return serverProgram; }));
         areScraped = areScraped && entry["health"].text() != "unknown";
     }
     return areScraped;
@@ -142,6 +149,7 @@ Result<ServerInventory> inspectServers(const DrillCluster& cluster, std::uint64_
         for (std::size_t i = 0; areScraped && names && i < (*names)["data"].size(); ++i)
             server.metricNames.insert((*names)["data"].at(i).text());
     }
+    markRepresentativeTargets(out);
     return out;
 }
 

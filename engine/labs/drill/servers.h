@@ -7,6 +7,7 @@
 #include "drill/failure.h"
 #include "prometheus/config/config.h"
 #include "prometheus/config/rule_file.h"
+#include "settings/static_targets.h"
 
 #include <memory>
 #include <set>
@@ -17,13 +18,11 @@ namespace halab::drill {
 
 /// The configuration and scrape targets of a cluster's Prometheus servers and Alertmanagers.
 struct ServerInventory {
-    struct Target {
-        model::Labels labels;
-        std::string scrapePool; ///< The job_name of its scrape config.
-        std::string exporter; ///< The value of deploy::exporterLabel, or an empty string.
+    /// A class with one target. Its `job` is the job_name of the scrape config.
+    struct Target : deploy::TargetClass {
         Duration scrapeInterval{};
         bool isDown = false;
-        bool isProbe = false; ///< The scrape asks an exporter about another target, as with the blackbox exporter.
+        bool isRepresentative = false; ///< See markRepresentativeTargets().
         /// The node name if the target is a Prometheus or Alertmanager of the cluster, otherwise empty.
         std::string server;
         std::string node, machine; ///< The node that answers the scrapes, and its machine. Each is empty if unknown.

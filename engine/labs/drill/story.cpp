@@ -170,7 +170,6 @@ DrillFinding makeFinding(const Scenario& scenario, DrillPromise promise, const D
     };
     add(violation);
     std::ranges::for_each(result.violations, add);
-    out.ruleCount = rules.size();
     out.losesAllAlerts = result.losesAllAlerts && (rules.size() > 1 || scenario.cluster.hasStandInRules);
     out.id = makeFindingId(out);
     addCausesToStory(scenario, out);

@@ -2,7 +2,6 @@
 
 #include "base/human_duration.h"
 #include "base/i18n.h"
-#include "base/ranges.h"
 #include "base/text.h"
 
 #include <algorithm>
@@ -134,7 +133,7 @@ void summarizeReport(DrillReport& report)
         return isRelevant && std::ranges::any_of(row.cells, hasVerdict);
     });
     const bool isInDoubt = !report.doubts.empty() &&
-        (report.withheldCount > 0 || containsValue(report.doubts.front().promises, DrillPromise::Notified));
+        (report.withheldCount > 0 || std::ranges::contains(report.doubts.front().promises, DrillPromise::Notified));
     report.outcome = DrillReport::Outcome::NotEvaluated;
     if (const auto worst = std::ranges::find_if(report.findings, &DrillFinding::isOpen);
         worst != report.findings.end()) {

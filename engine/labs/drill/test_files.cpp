@@ -1,9 +1,9 @@
 #include "drill/test_files.h"
 
+#include "alertmanager/notify/message_data.h"
 #include "base/durations.h"
 #include "base/gotext.h"
 #include "base/letters.h"
-#include "base/ranges.h"
 #include "base/text.h"
 #include "base/yaml.h"
 #include "base/yaml_access.h"
@@ -91,7 +91,8 @@ std::string testRuleYaml(const TestRule& rule)
 void groupByAlertIndex(yaml::Node& route, const alertmanager::RouteConfig& config, bool isRoot)
 {
     const bool hasOwnGroupBy = isRoot || !config.groupBy.empty() || config.groupsAllTogether;
-    if (hasOwnGroupBy && !containsValue(config.groupBy, "...") && !containsValue(config.groupBy, alertIndexLabel))
+    if (hasOwnGroupBy && !std::ranges::contains(config.groupBy, "...") &&
+        !std::ranges::contains(config.groupBy, alertIndexLabel))
         ensureList(route, "group_by").push_back(makeQuotedScalar(alertIndexLabel));
     for (std::size_t i = 0; i < config.routes.size() && i < ensureList(route, "routes").size(); ++i)
         groupByAlertIndex(ensureList(route, "routes")[i], config.routes[i], false);
@@ -184,6 +185,24 @@ void removeRules(DrillCluster& cluster, const ServerInventory::Prometheus& serve
                 std::erase_if(ensureList(group, "rules"), isRemoved);
             std::erase_if(groups, [](const yaml::Node& group) { return group.find("rules")->items.empty(); });
         });
+}
+
+void dropTargets(DrillCluster& cluster, const ServerInventory::Prometheus& server, const InstancesByJob& targets)
+{
+    // A file that cannot be edited keeps its targets, which costs only time.
+    (void)editYamlFile(editableNode(cluster, server.name), server.configFile, [&](yaml::Node& root) {
+        for (yaml::Node& job : ensureList(root, "scrape_configs")) {
+            const auto instances = targets.find(job.find("job_name")->scalar);
+            if (instances == targets.end())
+                continue;
+            // Unless the job sets `instance`, it gets the address only after relabelling.
+            const std::string pattern = ";?(" + joined(instances->second, "|", alertmanager::quoteMeta) + ")(;.*)?";
+            yaml::Node& rule = ensureList(job, "relabel_configs").emplace_back();
+            ensureList(rule, "source_labels") = {makeQuotedScalar("instance"), makeQuotedScalar("__address__")};
+            rule.members.push_back({.key = makeQuotedScalar("regex"), .value = makeQuotedScalar(pattern)});
+            rule.members.push_back({.key = makeQuotedScalar("action"), .value = makeQuotedScalar("drop")});
+        }
+    });
 }
 
 void keepTestRules(lab::NodeSpec& node, const std::optional<std::string>& indexLabel)

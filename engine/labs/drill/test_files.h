@@ -6,7 +6,9 @@
 #include "drill/alert_paths.h"
 
 #include <functional>
+#include <map>
 #include <optional>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -30,6 +32,12 @@ Status installTestRules(DrillCluster& cluster, const ServerInventory& servers, c
 /// Removes the user's alerting and recording rules whose name satisfies `shouldRemove` from the files of `server`.
 void removeRules(DrillCluster& cluster, const ServerInventory::Prometheus& server,
     const std::function<bool(const std::string&)>& shouldRemove);
+
+/// The `instance` labels of targets, by job_name.
+using InstancesByJob = std::map<std::string, std::set<std::string>>;
+
+/// Makes `server` drop `targets` when it relabels them. Jobs outside its main file keep theirs.
+void dropTargets(DrillCluster& cluster, const ServerInventory::Prometheus& server, const InstancesByJob& targets);
 
 /// Removes the rules of all test alerts from `node`, except those whose alertIndexLabel is `indexLabel`. An empty
 /// `indexLabel` keeps the alerts that share a group, and std::nullopt keeps none.

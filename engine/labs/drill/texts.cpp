@@ -5,7 +5,6 @@
 #include "base/append_unique.h"
 #include "base/human_duration.h"
 #include "base/i18n.h"
-#include "base/ranges.h"
 #include "base/text.h"
 #include "drill/report.h"
 
@@ -163,7 +162,7 @@ std::string formatShortList(const std::vector<std::string>& names)
     constexpr std::size_t shownMax = 6;
     std::vector<std::string> shown;
     for (const std::string& name : names)
-        if (!containsValue(shown, name))
+        if (!std::ranges::contains(shown, name))
             appendUnique(shown, shown.size() < shownMax ? name : "…");
     return joined(shown);
 }

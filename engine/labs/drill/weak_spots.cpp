@@ -1,6 +1,5 @@
 #include "drill/weak_spots.h"
 
-#include "base/ranges.h"
 #include "cluster/design/design_links.h"
 #include "cluster/nodes/kinds.h"
 #include "drill/failure_effects.h"
@@ -112,7 +111,7 @@ std::vector<WeakSpot> findWeakSpots(const DrillReport& report)
         WeakSpot spot{.findingIndex = i, .harm = harmOfFinding(report, finding)};
         for (const std::size_t row : needsFailure ? finding.rows : std::vector<std::size_t>())
             for (const DrillFailure& failure : report.rows[row].failures)
-                if (const auto place = placeOfFailure(failure); place && !containsValue(spot.places, *place))
+                if (const auto place = placeOfFailure(failure); place && !std::ranges::contains(spot.places, *place))
                     spot.places.push_back(*place);
         out.push_back(std::move(spot));
     }
@@ -126,7 +125,7 @@ std::optional<lab::DesignEdit> suggestDesignFix(const lab::ClusterDesign& design
     const auto linkToAlertmanager = [&] {
         const DrillNodeNames alertmanagers = namesOfKind(design, lab::NodeKind::Alertmanager);
         return suggestLink(design, lab::NodeKind::Prometheus, lab::LinkLayer::Alert,
-            [&](const lab::DesignLink& link) { return containsValue(alertmanagers, link.to); });
+            [&](const lab::DesignLink& link) { return std::ranges::contains(alertmanagers, link.to); });
     };
     if (finding.promise == DrillPromise::Once || finding.promise == DrillPromise::Silenced)
         return suggestLink(design, lab::NodeKind::Alertmanager, lab::LinkLayer::Gossip, any);

@@ -192,6 +192,14 @@ struct StepMoment {
     std::vector<std::string> highlight = {}; ///< Nodes or roles. If empty, the node that acts at the moment.
 };
 
+/// How a student does a step in a node's web page. Parsed from the `browser` key of a step.
+struct BrowserWay {
+    std::vector<std::string> nodes = {}; ///< Nodes or roles. The first one that is known has the page.
+    std::string page = {}; ///< Relative to the node's URL.
+    std::string text = {};
+    bool plays = false; ///< The lab presses the step's button for a student who works from outside.
+};
+
 struct Step {
     std::string id, title, text;
     StepKind kind;
@@ -214,6 +222,7 @@ struct Step {
     std::string takeaway = {}; ///< The lesson of the step, shown once it is done. May be empty.
     std::string tryCommand = {}; ///< A shell command that works on the running lab's published ports. May be empty.
     std::string tryLook = {}; ///< What to look for in the output of `tryCommand`. May be empty.
+    BrowserWay browser = {};
     StepStage stage = {};
     StepDemo demo = {};
     StepMoment moment = {};

@@ -201,7 +201,6 @@ struct Obstacle {
 /// A variation that the student can try in a new run after finishing the exercise.
 struct ForkView {
     std::string title, description;
-    std::string stepId; ///< The ID of the exercise step at which this what-if variation diverges from the normal run.
 };
 
 /// A setting for which the student can try other values, each in a separate run.
@@ -225,6 +224,15 @@ struct MovesView {
 };
 
 enum class StepState { Waiting, Current, Passed, Skipped };
+
+/// How the student can do a step in a node's web page.
+struct BrowserWayView {
+    std::string node = {};
+    std::string text = {}; ///< In Markdown.
+    std::string url = {}; ///< Empty if the step has no such way, or if no browser can reach the node.
+
+    bool operator==(const BrowserWayView&) const = default;
+};
 
 struct StepView {
     std::string id;
@@ -261,6 +269,7 @@ struct StepView {
     /// A shell command that works on the running lab. Empty if the step has none, or if the lab has no real sockets.
     std::string tryCommand = {};
     std::string tryLook = {}; ///< What to look for in the output of `tryCommand`, in Markdown. May be empty.
+    BrowserWayView browser = {};
     /// True if a prediction adds this step's notifications to those of an earlier step. The phone then does the same.
     bool continuesCount = false;
     StepStage stage = {};

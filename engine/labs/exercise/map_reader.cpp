@@ -289,12 +289,6 @@ void MapReader::areShown(std::string_view key)
         add(member.value);
 }
 
-void MapReader::notYet(std::initializer_list<std::string_view> keys)
-{
-    for (const auto key : keys)
-        m_later.emplace(key);
-}
-
 void MapReader::finish()
 {
     if (!m_isMap)
@@ -304,8 +298,6 @@ void MapReader::finish()
         const auto& key = member.key;
         if (!seen.insert(key.scalar).second)
             m_reading.complain(key, "the key “" + key.scalar + "” of " + m_what + " appears twice");
-        else if (m_later.contains(key.scalar))
-            m_reading.complain(key, "the key “" + key.scalar + "” of " + m_what + " is not implemented yet");
         else if (!m_known.contains(key.scalar))
             m_reading.complain(key, "unknown key “" + key.scalar + "” in " + m_what + "; known keys: " + joined(m_known));
     }

@@ -69,8 +69,6 @@ public:
     /// The texts of a key that was read otherwise are for people, too: one, a list, or the values of a map.
     void areShown(std::string_view key);
 
-    /// Keys of the format that do nothing yet.
-    void notYet(std::initializer_list<std::string_view> keys);
     /// Complains about unknown and duplicate keys.
     void finish();
 
@@ -82,7 +80,7 @@ private:
     const yaml::Node& m_node;
     std::string m_what;
     Reading& m_reading;
-    std::set<std::string, std::less<>> m_known, m_later;
+    std::set<std::string, std::less<>> m_known;
     bool m_isMap = false;
 };
 

@@ -36,6 +36,10 @@ struct SceneQuestion {
     std::vector<Choice> choices = {};
     bool isNumber = false;
     bool isTime = false; ///< The number is a duration in seconds.
+    bool isCount = false; ///< The number is a whole one.
+    double min = 0, max = 0; ///< The range of the number.
+    std::string prompt = {};
+    std::string reason = {}; ///< Why the answer is right. Empty until it is revealed.
 };
 
 /// All texts are in the reader's language, and may contain a lab's inline Markdown.
@@ -66,6 +70,7 @@ struct Scene {
     StepChart chart = {}; ///< For SceneSubject::Chart.
     std::vector<std::string> lessons = {}; ///< For SceneSubject::Lessons.
     SceneQuestion question = {};
+    std::vector<SceneQuestion> outcomes = {}; ///< The earlier predictions whose outcomes `details` reveals.
     /// The keys of the speaker notes that belong to this scene (lab/demo/note_keys.h). The last one is its own.
     std::vector<std::string> noteKeys = {};
     std::string remark = {}; ///< What a student would read at this point. Only for the presenter.

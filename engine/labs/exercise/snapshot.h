@@ -9,6 +9,7 @@
 #include "exercise/scene.h"
 #include "host/trace.h"
 
+#include <algorithm>
 #include <cstdint>
 #include <memory>
 #include <string>
@@ -26,6 +27,8 @@ struct PauseView {
     /// other pause.
     int beforeStep = -1;
 
+    /// Returns true unless the user has asked for this pause, or a demo has made it.
+    bool isChosenByLab() const { return byLab || beforeStep >= 0; }
     /// Returns true if the lab may go on, because the guide now shows the step that it has waited for.
     bool endsWhenShowing(int step) const { return beforeStep >= 0 && step >= beforeStep; }
 };
@@ -58,6 +61,12 @@ struct Snapshot {
     std::uint64_t eventsDropped = 0;
     std::string error; ///< A fatal error that stops the lab, or empty.
 
+    /// Returns the node with this name, or nullptr.
+    const NodeView* node(std::string_view name) const
+    {
+        const auto found = std::ranges::find(nodes, name, &NodeView::name);
+        return found == nodes.end() ? nullptr : &*found;
+    }
     /// Returns true while the student has to find a hidden fault, whose symptoms the views must not name.
     bool hidesCause() const { return hasHiddenFaults && guide.awaitsDiagnosis(); }
 };

@@ -132,7 +132,7 @@ Result<TranslationPtr> loadTranslation(const Disk& disk, const std::string& file
         readTranslationPairs(*list, *out, context);
     fields.finish();
     if (!context.complaints.empty())
-        return tl::unexpected(context.asError());
+        return std::unexpected(context.asError());
     return TranslationPtr(out);
 }
 

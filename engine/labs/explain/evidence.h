@@ -8,12 +8,6 @@
 
 namespace halab::explain {
 
-/// The event field that names the data source: "log", "/api/v2/alerts" or "/metrics".
-inline constexpr char sourceField[] = "source";
-/// Name of the event field that says which part of an event was inferred rather than observed. Its value is "all",
-/// "from" (the sender) or "group". The field is absent if everything was observed.
-inline constexpr char inferredField[] = "concluded";
-
 /// Returns true if the whole event, or its sender, was inferred rather than observed. Returns false if only the event's
 /// alert group was inferred.
 bool isInferred(const Event& event);

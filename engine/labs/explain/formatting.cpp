@@ -5,6 +5,7 @@
 #include "base/i18n.h"
 #include "base/rfc3339.h"
 #include "explain/history/group_history.h"
+#include "tracking/group_key.h"
 
 #include <array>
 #include <chrono>
@@ -68,7 +69,7 @@ std::string formatCount(std::size_t number, const std::string& noun)
 
 std::string formatGroup(const std::string& key, const std::string& other)
 {
-    return routeOfGroup(key) == routeOfGroup(other) ? parseGroupKey(key).labels : key;
+    return tracking::routeOfGroup(key) == tracking::routeOfGroup(other) ? tracking::parseGroupKey(key).labels : key;
 }
 
 std::string memberDisplayName(const std::string& member)

@@ -1,6 +1,6 @@
 #include "explain/notification_count.h"
 
-#include "explain/notification_kind.h"
+#include "tracking/notification_kind.h"
 
 #include <algorithm>
 #include <cassert>
@@ -20,9 +20,9 @@ NotificationCount countCopiesOfLast(std::span<const Duration> arrivals, Duration
 {
     assert(!arrivals.empty());
     const auto isRepeatedByLast = [&](Duration at) {
-        return classify({.repeatsPrevious = true,
+        return tracking::classify({.repeatsPrevious = true,
                    .sincePrevious = arrivals.back() - at,
-                   .repeatInterval = repeatInterval}) == NotificationKind::Duplicate;
+                   .repeatInterval = repeatInterval}) == tracking::NotificationKind::Duplicate;
     };
     const auto first = std::find_if(arrivals.begin(), arrivals.end() - 1, isRepeatedByLast);
     const auto firstIndex = static_cast<std::size_t>(first - arrivals.begin());

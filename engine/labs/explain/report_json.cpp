@@ -10,14 +10,6 @@ namespace halab::explain {
 
 namespace {
 
-void writeStringArray(json::Writer& out, std::string_view key, const std::vector<std::string>& texts)
-{
-    out.key(key).beginArray();
-    for (const auto& text : texts)
-        out.string(text);
-    out.endArray();
-}
-
 void writeExplanation(json::Writer& out, const NotificationExplanation& explanation)
 {
     out.beginObject()
@@ -27,8 +19,8 @@ void writeExplanation(json::Writer& out, const NotificationExplanation& explanat
         .field("answer", explanation.diagnosis.summary)
         .field("because", explanation.diagnosis.details)
         .field("advice", explanation.diagnosis.advice);
-    writeStringArray(out, "excluded", explanation.ruledOut);
-    writeStringArray(out, "unknown", explanation.unknowns);
+    out.key("excluded").stringArray(explanation.ruledOut);
+    out.key("unknown").stringArray(explanation.unknowns);
     writeExerciseField(out, explanation.cause);
     out.endObject();
 }
@@ -77,7 +69,7 @@ void writeReportFields(json::Writer& out, const DiagnosisReport& report, const s
             .field("states_inferred", member.hasInferredStates)
             .endObject();
     out.endArray();
-    writeStringArray(out, "prometheus_servers", report.prometheusServers);
+    out.key("prometheus_servers").stringArray(report.prometheusServers);
     out.field("complete", report.unreadFiles.empty()).key("unread").beginArray();
     for (const Error& unread : report.unreadFiles)
         out.beginObject().field("file", unread.file).field("because", unread.message).endObject();

@@ -7,6 +7,7 @@
 #include "explain/logs/warnings.h"
 #include "explain/report.h"
 #include "explain/teaching_exercise.h"
+#include "tracking/group_key.h"
 
 #include <algorithm>
 #include <array>
@@ -49,7 +50,7 @@ std::string truncateWithEllipsis(const std::string& text, std::size_t columns)
 
 std::string formatTargetGroup(const NotificationTarget& target)
 {
-    const auto labels = parseGroupKey(target.group).labels;
+    const auto labels = tracking::parseGroupKey(target.group).labels;
     return labels.empty() ? "a group without a name in the logs" : labels;
 }
 

@@ -11,6 +11,7 @@
 #include "explain/logs/log_events.h"
 #include "explain/shared_advice.h"
 #include "explain/timeline_builder.h"
+#include "tracking/group_key.h"
 
 #include <algorithm>
 #include <chrono>
@@ -197,7 +198,7 @@ void foldSimilarStories(std::vector<NotificationStory>& stories)
         const bool folds = std::ranges::any_of(story.explanations, isTwoAlertsCause) &&
             std::ranges::none_of(story.explanations, isOtherAnomaly);
         const auto key = story.target.receiver + "\n" + story.target.integration + "\n" +
-            routeOfGroup(story.target.group) + (story.hasAnomaly() ? "\n?" : "");
+            tracking::routeOfGroup(story.target.group) + (story.hasAnomaly() ? "\n?" : "");
         if (const auto [known, isNew] =
                 folds ? indexByKey.try_emplace(key, out.size()) : std::pair{indexByKey.end(), true};
             !isNew) {

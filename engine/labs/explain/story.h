@@ -5,7 +5,7 @@
 
 #include "explain/diagnoses/causes.h"
 #include "explain/diagnoses/logged_problems.h"
-#include "explain/notification_classifier.h"
+#include "tracking/notification_history.h"
 
 #include <cstddef>
 #include <map>
@@ -50,7 +50,7 @@ struct StoryNotification {
     bool isAllResolved = false; ///< True if all alerts in the notification are known to be resolved.
     /// The notification's classification, such as firing or duplicate. Set only if the input was a lab's event trace
     /// rather than logs.
-    std::optional<NotificationKind> kind = {};
+    std::optional<tracking::NotificationKind> kind = {};
 };
 
 /// The notifications that one receiver got for a group and its related groups, with explanations and a timeline.

@@ -20,9 +20,6 @@ struct TeachingExercise {
 };
 
 std::span<const TeachingExercise> teachingExercises();
-/// Returns the IDs of the rules and causes that no exercise teaches, separated by spaces. Every ID must be either here
-/// or in teachingExercises().
-std::string_view untaughtFindingIds();
 
 /// Returns the exercise that teaches the rule or cause `findingId`, or nullptr. Accepts a cause's aliases.
 const TeachingExercise* findTeachingExercise(std::string_view findingId);

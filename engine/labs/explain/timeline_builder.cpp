@@ -4,6 +4,7 @@
 #include "base/i18n.h"
 #include "explain/formatting.h"
 #include "host/vocabulary.h"
+#include "tracking/group_key.h"
 
 #include <algorithm>
 #include <chrono>
@@ -153,8 +154,8 @@ std::string distinguishingLabel(const HistoryEvent& event, const GroupHistory& o
     const auto& target = event.target;
     if (target.group == other.target.group)
         return target.integration;
-    const auto key = parseGroupKey(target.group);
-    return key.route == routeOfGroup(other.target.group) ? key.labels : key.route;
+    const auto key = tracking::parseGroupKey(target.group);
+    return key.route == tracking::routeOfGroup(other.target.group) ? key.labels : key.route;
 }
 
 } // namespace

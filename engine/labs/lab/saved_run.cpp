@@ -121,13 +121,7 @@ std::string toJson(const SavedRun& run)
     out.field("seed", static_cast<std::int64_t>(run.seed)).key("steps").beginArray();
     for (const auto& step : run.steps) {
         out.beginObject().field("id", step.id).field("solved", step.solved).field("skipped", step.skipped);
-        out.key("points").beginObject();
-        for (const auto& [check, points] : step.points)
-            out.field(check, points);
-        out.endObject().key("answers").beginObject();
-        for (const auto& [question, answer] : step.answers)
-            out.field(question, answer);
-        out.endObject().endObject();
+        out.key("points").objectOf(step.points).key("answers").objectOf(step.answers).endObject();
     }
     out.endArray().key("hints").beginArray();
     for (const int hint : run.shownHints)

@@ -46,6 +46,7 @@ struct SessionOptions {
     /// True while a journal from before release 1.4 is replayed. Its cluster got no stand-ins, and its undo took back
     /// only gestures.
     bool usesLegacyEditing = false;
+    MachineClocks clocks = {}; ///< Those of a loopback lab.
     std::function<void(const Event&)> listener = {}; ///< hears the trace from before the first node starts, but no secrets
 };
 

@@ -106,7 +106,7 @@ private:
     void onResponse(const Result<http::Response>& response, bool withId)
     {
         if (!response)
-            return m_done(tl::unexpected(response.error()));
+            return m_done(std::unexpected(response.error()));
         if (response->status == 404 && withId)
             return post(false); // unknown ID: create a new silence
         if (response->status == 200) {
@@ -143,7 +143,8 @@ Result<std::string> exportSilences(std::string_view responseBody)
         const auto state = silence["status"]["state"].text();
         if (state == "expired")
             continue;
-        out.beginObject().field("id", silence["id"].text());
+        // The mark allows the next save to replace the file. amtool ignores it.
+        out.beginObject().field("savedBy", "HA Lab").field("id", silence["id"].text());
         out.key("status").beginObject().field("state", state).endObject();
         out.field("updatedAt", silence["updatedAt"].text());
         writeSilenceFields(out, silence);
@@ -164,7 +165,7 @@ void importSilences(
 {
     auto list = parseSilenceFile(file);
     if (!list)
-        return done(tl::unexpected(list.error()));
+        return done(std::unexpected(list.error()));
     std::make_shared<SilenceImporter>(sendRequest, std::move(*list), done)->postNext();
 }
 

@@ -1,6 +1,5 @@
 #include "settings/alert_condition.h"
 
-#include "base/ranges.h"
 #include "promql/ast.h"
 #include "promql/engine.h"
 #include "promql/functions.h"
@@ -86,24 +85,30 @@ std::vector<AlertCondition> AlertCondition::alternativesOf(const promql::Expr* e
     return out;
 }
 
+AlertCondition::AlertCondition(const promql::VectorSelector& selector)
+    : m_selectsSeries(true)
+    , m_isExact(true)
+{
+    for (const model::Matcher& matcher : selector.matchers) {
+        if (matcher.name() != model::metricNameLabel)
+            m_matchers.push_back(matcher);
+        else if (matcher.type() == model::Matcher::Type::Equal)
+            m_metric = matcher.value();
+    }
+}
+
 AlertCondition::AlertCondition(const promql::Expr* parsed)
 {
     const auto path = parsed ? pathToSelector(*parsed) : std::vector<const promql::Expr*>();
     if (path.empty())
         return;
-    m_selectsSeries = true;
+    *this = AlertCondition(*path.back()->as<promql::VectorSelector>());
     const auto rewriter = std::ranges::adjacent_find(path, rewritesLabels);
     m_isExact = rewriter == path.end() || std::any_of(path.begin(), rewriter, dropsAllLabels);
     std::vector<std::string> equalityLabels;
-    for (const model::Matcher& matcher : path.back()->as<promql::VectorSelector>()->matchers) {
-        const bool isEqual = matcher.type() == model::Matcher::Type::Equal;
-        if (matcher.name() != model::metricNameLabel)
-            m_matchers.push_back(matcher);
-        else if (isEqual)
-            m_metric = matcher.value();
-        if (isEqual)
+    for (const model::Matcher& matcher : m_matchers)
+        if (matcher.type() == model::Matcher::Type::Equal)
             equalityLabels.push_back(matcher.name());
-    }
     for (const promql::Expr* expr : path) {
         const auto* aggregate = expr->as<promql::Aggregate>();
         const auto* call = expr->as<promql::Call>();
@@ -124,12 +129,6 @@ bool AlertCondition::selectsTargets() const
 bool AlertCondition::readsServerMetric() const
 {
     return m_metric.starts_with("prometheus_") || m_metric.starts_with("alertmanager_");
-}
-
-bool AlertCondition::likelyReadsJob(const std::string& job, bool isProbe) const
-{
-    const std::string exporter = m_metric.substr(0, m_metric.find('_'));
-    return selectsTargets() || job.find(exporter) != std::string::npos || (exporter == "probe" && isProbe);
 }
 
 bool AlertCondition::mayMatchTarget(const model::Labels& target) const
@@ -156,7 +155,7 @@ model::Labels AlertCondition::retainedLabels(const model::Labels& series) const
     model::Labels out = series;
     for (const Grouping& grouping : m_groupings)
         for (const auto& [name, value] : series)
-            if (containsValue(grouping.labels, std::string(name)) == grouping.without)
+            if (std::ranges::contains(grouping.labels, std::string(name)) == grouping.without)
                 out.remove(name);
     return out;
 }

@@ -16,6 +16,7 @@ namespace halab::deploy {
 class AlertCondition {
 public:
     explicit AlertCondition(const std::string& expression);
+    explicit AlertCondition(const promql::VectorSelector& selector);
     /// Returns one condition for each operand of the outermost `or` operators. `expression` may be nullptr.
     static std::vector<AlertCondition> alternativesOf(const promql::Expr* expression);
 
@@ -25,10 +26,6 @@ public:
     bool firesWithoutSeries() const { return m_testsAbsence || !m_selectsSeries; }
     /// Returns true if the metric is one of Prometheus or Alertmanager.
     bool readsServerMetric() const;
-    /// Returns true if the selector names its targets, or if `job` is named like the metric's exporter, as "node" is
-    /// for node_load1. Only the data could tell for sure. `isProbe` is true for a job that asks an exporter about its
-    /// targets.
-    bool likelyReadsJob(const std::string& job, bool isProbe) const;
     const std::vector<model::Matcher>& matchers() const { return m_matchers; }
 
     /// Returns true if the expression is valid and contains a vector selector.

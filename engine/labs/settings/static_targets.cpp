@@ -35,7 +35,8 @@ std::string requestOf(const model::Labels& labels)
 
 } // namespace
 
-std::vector<StaticTarget> listStaticTargets(const std::vector<ScrapeJob>& jobs, bool addsDefaultPort)
+std::vector<StaticTarget> listStaticTargets(
+    const std::vector<ScrapeJob>& jobs, bool addsDefaultPort, const ServerLookup& findServer)
 {
     std::vector<StaticTarget> out;
     for (const ScrapeJob& job : jobs) {
@@ -57,7 +58,13 @@ std::vector<StaticTarget> listStaticTargets(const std::vector<ScrapeJob>& jobs, 
                         .labels = seriesLabelsOf(kept, addsDefaultPort),
                         .metricRelabelling = metricRules,
                         .scrapedAddress = std::string(kept.get("__address__")),
-                        .request = requestOf(kept)});
+                        .request = requestOf(kept),
+                        .program = identifyProgram({.job = job.name.value,
+                                                       .address = kept.get("__address__"),
+                                                       .path = job.metricsPath,
+                                                       .declaredExporter = labels.get(exporterLabel),
+                                                       .isProbe = job.exporterAddress.has_value()},
+                            findServer)});
             }
         }
     }
@@ -92,6 +99,7 @@ std::vector<TargetClass> classifyTargets(const std::vector<StaticTarget>& target
         if (isNew)
             out.push_back({.job = key.first, .labels = target.labels});
         out[entry->second].addresses.push_back(target.address);
+        out[entry->second].programs.insert(target.program);
     }
     return out;
 }

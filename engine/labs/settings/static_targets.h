@@ -6,10 +6,12 @@
 #include "model/labels.h"
 #include "model/matcher.h"
 #include "prometheus/relabel/relabel.h"
+#include "settings/exporters.h"
 #include "settings/prometheus_setup.h"
 
 #include <cstddef>
 #include <memory>
+#include <set>
 #include <string>
 #include <tuple>
 #include <vector>
@@ -26,6 +28,7 @@ struct StaticTarget {
     std::shared_ptr<const prometheus::RelabelConfigs> metricRelabelling;
     std::string scrapedAddress = {}; ///< After relabelling.
     std::string request = {}; ///< Equal for targets of one job that are scraped at the same URL.
+    TargetProgram program = {};
 };
 
 struct LocatedTarget {
@@ -34,8 +37,9 @@ struct LocatedTarget {
 };
 
 /// Returns the targets that relabelling keeps. If `addsDefaultPort` is true, an address without a port gets that of its
-/// scheme, as in Prometheus 2.
-std::vector<StaticTarget> listStaticTargets(const std::vector<ScrapeJob>& jobs, bool addsDefaultPort = false);
+/// scheme, as in Prometheus 2. `findServer` is passed to identifyProgram().
+std::vector<StaticTarget> listStaticTargets(
+    const std::vector<ScrapeJob>& jobs, bool addsDefaultPort = false, const ServerLookup& findServer = {});
 
 /// Returns the targets of `job` that relabelling keeps, with their places. Omits those that a template supplies.
 std::vector<LocatedTarget> locateStaticTargets(const ScrapeJob& job);
@@ -45,6 +49,7 @@ struct TargetClass {
     std::string job;
     model::Labels labels; ///< Those of the first target.
     std::vector<std::string> addresses = {};
+    std::set<TargetProgram> programs = {};
 };
 
 /// Groups the targets that differ only in their label `instance`, unless one of `matchers` tells them apart.

@@ -69,12 +69,12 @@ LinkMaker::LinkMaker(ShareLink draft, std::string labsFolder)
 std::optional<Result<CreatedLink>> LinkMaker::advance()
 {
     if (const auto status = m_player ? Status() : redactAndStartReplay(); !status)
-        return tl::unexpected(status.error());
+        return std::unexpected(status.error());
     const auto replay = m_player->advance();
     if (!replay)
         return std::nullopt;
     if (!*replay && !m_isReplayingWithoutReads)
-        return tl::unexpected(replay->error());
+        return std::unexpected(replay->error());
     if (*replay && (!m_isReplayingWithoutReads || (*replay)->traceDigest == m_result.link.traceDigest))
         applyReplayResult(**replay);
     if (!m_isReplayingWithoutReads && startReplayWithoutReads())

@@ -30,7 +30,7 @@ lab::SavedRun solvedStepsBefore(const lab::Exercise& exercise, const std::string
     return out;
 }
 
-tl::unexpected<Error> cannotRunError(const std::string& reason)
+std::unexpected<Error> cannotRunError(const std::string& reason)
 {
     return fail(ErrorKind::InvalidInput, formatText(I18n::tr("The lab of this link cannot run: %1"), {reason}));
 }
@@ -48,11 +48,11 @@ std::optional<Result<LinkReplayResult>> LinkPlayer::advance()
 {
     const auto sliceStart = steadyTime();
     if (const auto opened = m_session ? Status() : openSession(); !opened)
-        return tl::unexpected(opened.error());
+        return std::unexpected(opened.error());
     do {
         const auto hasReachedTarget = replayBatch();
         if (!hasReachedTarget)
-            return tl::unexpected(hasReachedTarget.error());
+            return std::unexpected(hasReachedTarget.error());
         if (*hasReachedTarget)
             return restartWithPostponedActions() ? std::nullopt : std::optional(makeResult());
     } while (steadyTime() - sliceStart < timeSlice);

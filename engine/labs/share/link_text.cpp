@@ -1,5 +1,6 @@
 #include "share/link_text.h"
 
+#include "base/ascii.h"
 #include "base/base64.h"
 #include "base/compression.h"
 #include "base/file_path.h"
@@ -33,32 +34,30 @@ constexpr std::array<std::string_view, 4> kindNames{"step", "cluster", "moment",
 /// `escapeCodes`.
 constexpr std::string_view escapedCharacters = "+/Z", escapeCodes = "abc";
 
-bool isLetterOrDigit(char c) { return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9'); }
-
-tl::unexpected<Error> incompleteLinkError()
+std::unexpected<Error> incompleteLinkError()
 {
     return fail(ErrorKind::InvalidInput,
         I18n::tr("The link is incomplete, or it was changed on its way. Copy all of it, or ask for it as a file."));
 }
 
-tl::unexpected<Error> invalidLinkError(const std::string& reason)
+std::unexpected<Error> invalidLinkError(const std::string& reason)
 {
     return fail(
         ErrorKind::InvalidInput, formatText(I18n::tr("HA Lab cannot use the contents of this link: %1"), {reason}));
 }
 
-tl::unexpected<Error> linkTooLargeError(const std::string& reason)
+std::unexpected<Error> linkTooLargeError(const std::string& reason)
 {
     return fail(ErrorKind::Limit, formatText(I18n::tr("This is too much for a link: %1."), {reason}));
 }
 
-tl::unexpected<Error> linkTooLongError()
+std::unexpected<Error> linkTooLongError()
 {
     return linkTooLargeError(formatText(I18n::tr("more than %1 characters"), {std::to_string(linkFileLengthMax)}));
 }
 
 /// Returns the error for a text in which findLinkCandidates() finds no link. It may still have the start of one.
-tl::unexpected<Error> missingLinkError(std::string_view text)
+std::unexpected<Error> missingLinkError(std::string_view text)
 {
     const auto start = text.find(std::string(linkPrefix).append(formatVersion) + "-");
     if (start == std::string_view::npos || text.substr(0, start).ends_with("//")) // a host name
@@ -78,7 +77,7 @@ std::vector<std::string> findLinkCandidates(std::string_view input)
         text = percentDecode(text);
     for (const char* hyphen : {"\u2010", "\u2011", "\u2013"}) // Word processors substitute these.
         replaceAll(text, hyphen, "-  "); // The same length avoids moving the rest of the text.
-    std::erase_if(text, [](char c) { return !isLetterOrDigit(c) && c != '-' && c != '#'; });
+    std::erase_if(text, [](char c) { return !isAsciiAlphanumeric(c) && c != '-' && c != '#'; });
     std::vector<std::string> candidates;
     for (auto at = text.find(linkPrefix); at != std::string::npos; at = text.find(linkPrefix, at + 1)) {
         const auto rest = std::string_view(text).substr(at + linkPrefix.size());
@@ -212,7 +211,7 @@ Result<std::string> parseFragment(const std::string& found)
     if (length > linkFileLengthMax)
         return linkTooLongError();
     auto encoded = found.substr(secondDash + 1);
-    std::erase_if(encoded, [](char c) { return !isLetterOrDigit(c); });
+    std::erase_if(encoded, [](char c) { return !isAsciiAlphanumeric(c); });
     if (encoded.size() < length)
         return incompleteLinkError();
     encoded.resize(static_cast<std::size_t>(length));

@@ -1,22 +1,21 @@
-#include "explain/delivery_tracker.h"
+#include "tracking/delivery_tracker.h"
 
 #include "host/vocabulary.h"
+#include "tracking/event_fields.h"
 
 #include <algorithm>
 #include <array>
 #include <string_view>
 #include <utility>
+#include <vector>
 
-namespace halab::explain {
+namespace halab::tracking {
 
 namespace {
 
 constexpr std::size_t receivedAlertsMax = 500, inFlightAttemptsMax = 5000;
 
-std::string groupReceiverKey(const Event& event)
-{
-    return event.fieldText("group") + "\n" + event.fieldText("receiver");
-}
+std::string groupReceiverKey(const Event& event) { return field::group(event) + "\n" + field::receiver(event); }
 
 /// Removes the regex escaping of a receiver name in a notification: web\.hook becomes web.hook.
 std::string unescapeReceiverName(std::string_view name)
@@ -51,6 +50,22 @@ template <class T> void pushBounded(std::deque<T>& queue, T item, std::size_t si
     queue.push_back(std::move(item));
     if (queue.size() > sizeMax)
         queue.pop_front();
+}
+
+/// Returns the item of the event's group and receiver, which is added if it is new. `lastEventOf` gives an item's age.
+template <class Item>
+Item& findOrAddItem(std::map<std::string, Item>& items, const Event& event, EventId Item::*lastEventOf)
+{
+    const auto key = groupReceiverKey(event);
+    if (items.size() >= DeliveryTracker::retainedGroupsMax && !items.contains(key)) {
+        std::vector<EventId> ids;
+        ids.reserve(items.size());
+        for (const auto& [name, item] : items)
+            ids.push_back(item.*lastEventOf);
+        std::ranges::sort(ids);
+        std::erase_if(items, [&](const auto& entry) { return entry.second.*lastEventOf <= ids[ids.size() / 2]; });
+    }
+    return items[key];
 }
 
 void beginFlush(GroupDeliveryState& group, const Event& event)
@@ -138,9 +153,9 @@ void DeliveryTracker::onMemberEvent(const Event& event)
     } else if (event.kind == kind::clusterSettled) {
         m_members[event.node].settled = event;
     } else if (event.kind == kind::nflogLogged || event.kind == kind::nflogMerged) {
-        m_members[event.node].notificationLog[groupReceiverKey(event)] = event;
-        if (!event.fieldBool("unsaved"))
-            m_members[event.node].savedNotificationLog[groupReceiverKey(event)] = event;
+        findOrAddItem(m_members[event.node].notificationLog, event, &Event::id) = event;
+        if (!field::isUnsaved(event))
+            findOrAddItem(m_members[event.node].savedNotificationLog, event, &Event::id) = event;
     }
 }
 
@@ -148,18 +163,22 @@ void DeliveryTracker::onMemberEvent(const Event& event)
 /// nullptr.
 const Event* DeliveryTracker::findTriggeringAlert(const Event& event) const
 {
-    const auto found = std::find_if(m_receivedAlerts.rbegin(), m_receivedAlerts.rend(), [&](const Event& received) {
-        return received.node == event.node && (received.id == event.cause || event.cause == 0);
-    });
-    return found == m_receivedAlerts.rend() ? nullptr : &*found;
+    if (event.cause == 0) {
+        const auto latest =
+            std::ranges::find(m_receivedAlerts.rbegin(), m_receivedAlerts.rend(), event.node, &Event::node);
+        return latest == m_receivedAlerts.rend() ? nullptr : &*latest;
+    }
+    const auto cause = std::ranges::lower_bound(m_receivedAlerts, event.cause, {}, &Event::id);
+    return cause != m_receivedAlerts.end() && cause->id == event.cause && cause->node == event.node ? &*cause : nullptr;
 }
 
 DeliveryTracker::EventContext DeliveryTracker::onGroupEvent(const Event& event)
 {
     auto& member = m_members[event.node];
-    auto& group = member.groups[groupReceiverKey(event)];
-    group.group = event.fieldText("group");
-    group.receiver = event.fieldText("receiver");
+    auto& group = findOrAddItem(member.groups, event, &GroupDeliveryState::lastEvent);
+    group.lastEvent = event.id;
+    group.group = field::group(event);
+    group.receiver = field::receiver(event);
     if (event.kind == kind::groupCreated || event.kind == kind::groupFlush) {
         if (const auto* received = findTriggeringAlert(event))
             group.triggeringAlert = *received;
@@ -169,7 +188,7 @@ DeliveryTracker::EventContext DeliveryTracker::onGroupEvent(const Event& event)
             beginFlush(group, event);
         return {.group = &group};
     }
-    auto& delivery = group.deliveries[event.fieldText("integration")];
+    auto& delivery = group.deliveries[field::integration(event)];
     EventContext out{.group = &group, .delivery = &delivery};
     if (event.kind == kind::notifyWait)
         delivery.wait = event;
@@ -192,25 +211,25 @@ DeliveryTracker::EventContext DeliveryTracker::onNotificationReceived(const Even
     if (const auto attempt = inFlight ? inFlight.mapped().lock() : nullptr) {
         attempt->arrival = event;
         const auto& group = m_members[attempt->begin.node].groups[groupReceiverKey(attempt->begin)];
-        const auto delivery = group.deliveries.find(attempt->begin.fieldText("integration"));
+        const auto delivery = group.deliveries.find(field::integration(attempt->begin));
         return {.group = &group,
             .delivery = delivery == group.deliveries.end() ? nullptr : &delivery->second,
             .attempt = attempt};
     }
-    const auto member = m_members.find(event.fieldText("from"));
+    const auto member = m_members.find(field::from(event));
     if (member == m_members.end())
         return {};
     auto& groups = member->second.groups;
     auto group = groups.find(groupReceiverKey(event)); // an inferred arrival has the unescaped name
     if (group == groups.end())
-        group = groups.find(event.fieldText("group") + "\n" + unescapeReceiverName(event.fieldText("receiver")));
+        group = groups.find(field::group(event) + "\n" + unescapeReceiverName(field::receiver(event)));
     if (group == groups.end())
         return {};
     for (auto& [integration, delivery] : group->second.deliveries) {
         if (delivery.attempts.empty())
             continue;
         const auto& attempt = delivery.attempts.back();
-        if (attempt->arrival || attempt->outcome || attempt->begin.fieldText("to") != event.node)
+        if (attempt->arrival || attempt->outcome || field::to(attempt->begin) != event.node)
             continue;
         attempt->arrival = event;
         return {.group = &group->second, .delivery = &delivery, .attempt = attempt};
@@ -218,4 +237,4 @@ DeliveryTracker::EventContext DeliveryTracker::onNotificationReceived(const Even
     return {};
 }
 
-} // namespace halab::explain
+} // namespace halab::tracking

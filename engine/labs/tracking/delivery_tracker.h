@@ -4,6 +4,7 @@
 // integration the peer wait, attempts and decision. Used by the inspector's cards, the lanes and trace.h.
 
 #include "host/trace.h"
+#include "tracking/event_fields.h"
 
 #include <cstddef>
 #include <deque>
@@ -12,7 +13,7 @@
 #include <optional>
 #include <string>
 
-namespace halab::explain {
+namespace halab::tracking {
 
 /// The trace events of one attempt to notify a receiver.
 struct DeliveryAttempt {
@@ -23,7 +24,7 @@ struct DeliveryAttempt {
     std::optional<Event> arrival = {}; ///< The notification.received event, which the receiver records.
     std::optional<Event> outcome = {}; ///< The event that ended the attempt: notification.sent or notification.failed.
 
-    int number() const { return static_cast<int>(begin.fieldInteger("attempt", 1)); }
+    int number() const { return static_cast<int>(field::attempt.valueOr(begin, 1)); }
     bool isFailed() const;
 };
 using AttemptPtr = std::shared_ptr<const DeliveryAttempt>;
@@ -39,6 +40,7 @@ struct IntegrationDelivery {
 /// The delivery state of one alert group for one receiver.
 struct GroupDeliveryState {
     std::string group, receiver;
+    EventId lastEvent = 0;
     /// The alert.received event that caused the group's creation or latest flush.
     std::optional<Event> triggeringAlert;
     /// The events for the group's creation and its latest flush.
@@ -73,6 +75,9 @@ class DeliveryTracker {
 public:
     /// Maximum number of attempts kept in each IntegrationDelivery::attempts and each MemberDeliveryState::requests.
     static constexpr std::size_t retainedAttemptsMax = 50;
+    /// Maximum number of groups, and of notification log entries, kept for each Alertmanager. At this limit, the half
+    /// that has been idle longest is dropped.
+    static constexpr std::size_t retainedGroupsMax = 2000;
 
     /// The group, delivery and attempt that an event belongs to. Each is null if it does not apply.
     struct EventContext {
@@ -101,4 +106,4 @@ private:
     std::deque<Event> m_receivedAlerts; ///< Recent alert.received events, for finding the cause of a flush.
 };
 
-} // namespace halab::explain
+} // namespace halab::tracking

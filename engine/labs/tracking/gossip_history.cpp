@@ -1,9 +1,10 @@
-#include "common/node_state/gossip_history.h"
+#include "tracking/gossip_history.h"
 
 #include "alertmanager/config/matcher_parser.h"
-#include "base/rfc3339.h"
 #include "host/vocabulary.h"
-#include "lab/words/event_text.h"
+#include "tracking/alert_title.h"
+#include "tracking/event_fields.h"
+#include "tracking/group_key.h"
 
 #include <algorithm>
 #include <iterator>
@@ -11,11 +12,11 @@
 #include <set>
 #include <string_view>
 
-namespace halab::app {
+namespace halab::tracking {
 
 namespace {
 
-template <class Item> void appendBounded(std::deque<Item>& items, Item item)
+template <class Item> void appendChange(std::deque<Item>& items, Item item)
 {
     items.push_back(std::move(item));
     if (items.size() > GossipHistory::changesMax)
@@ -29,12 +30,6 @@ template <class Item> const Item* lastAtOrBefore(const std::deque<Item>& items, 
     return after == items.begin() ? nullptr : &*std::prev(after);
 }
 
-Time parseTimeField(const Event& event, std::string_view field, Time fallback)
-{
-    const auto parsed = parseRfc3339(event.fieldText(field));
-    return parsed ? parsed->instant : fallback;
-}
-
 /// Returns a silence's title: its matchers without braces, cut to 200 bytes. If the only matcher is alertname="X",
 /// returns just X.
 std::string silenceTitle(std::string_view matchers)
@@ -46,6 +41,17 @@ std::string silenceTitle(std::string_view matchers)
     if (matchers.starts_with(alertNamePrefix) && matchers.find('"', alertNamePrefix.size()) == matchers.size() - 1)
         matchers = matchers.substr(alertNamePrefix.size(), matchers.size() - alertNamePrefix.size() - 1);
     return std::string(matchers.substr(0, titleMax));
+}
+
+std::optional<GossipSpread::UpdateKind> updateKindOf(const Event& event)
+{
+    using enum GossipSpread::UpdateKind;
+    if (event.kind == kind::nflogLogged)
+        return LogEntry;
+    if (event.kind == kind::silenceCreated || event.kind == kind::silenceUpdated)
+        return event.kind == kind::silenceCreated ? Silence : ChangedSilence;
+    // A silence that runs out needs no gossip.
+    return event.kind == kind::silenceExpired && field::isByApi(event) ? std::optional(ExpiredSilence) : std::nullopt;
 }
 
 StoredRecord withNewFlagAt(StoredRecord record, Time moment)
@@ -67,48 +73,51 @@ void GossipHistory::add(const Event& event)
     } else if (eventKind == kind::groupCreated || eventKind == kind::groupFlush) {
         addGroup(event); // a real Alertmanager reports only the flush
     } else if (eventKind == kind::configReloaded && event.fieldBool("ok")) {
-        appendBounded(m_members[event.node].groups, {.at = event.at, .key = {}});
+        appendChange(m_members[event.node].groups, {.at = event.at, .key = {}});
     } else if (eventKind.starts_with("silence.")) {
         addSilence(event);
     } else if (eventKind == kind::notificationReceived) {
         if (m_titleByGroup.size() >= changesMax)
             m_titleByGroup.clear();
-        m_titleByGroup[event.fieldText("group")] = alertTitle(event);
+        m_titleByGroup[field::group(event)] = alertTitle(event);
     } else if (eventKind == kind::nodeStarted) {
         auto& member = m_members[event.node];
-        appendBounded(member.starts, {.at = event.at, .hadEmptyLog = !member.hasEntries});
-        appendBounded(member.groups, {.at = event.at, .key = {}});
+        appendChange(member.starts, {.at = event.at, .hadEmptyLog = !member.hasEntries});
+        appendChange(member.groups, {.at = event.at, .key = {}});
     } else if (eventKind == kind::nodeWiped) {
         m_members[event.node].hasEntries = false;
     } else if (eventKind == kind::linkChanged) {
-        appendBounded(m_links[{event.fieldText("from"), event.fieldText("to")}],
+        appendChange(m_links[{field::from(event), field::to(event)}],
             {.at = event.at, .state = event.fieldBool("cut") ? LinkChange::State::Cut : LinkChange::State::Open});
     }
 }
 
 void GossipHistory::addLogEntry(const Event& event)
 {
-    const auto group = event.fieldText("group");
+    const auto group = field::group(event);
     const auto title = m_titleByGroup.find(group);
-    const bool isResolved = event.fieldInteger("firing", 1) == 0 || event.fieldText("status") == "resolved";
+    const bool isResolved = field::firing.valueOr(event, 1) == 0 || field::isResolved(event);
     auto& member = m_members[event.node];
     member.hasEntries = true;
-    appendBounded(member.log,
+    appendChange(member.log,
         {.at = event.at,
-            .key = group + '\n' + event.fieldText("receiver") + '\n' + event.fieldText("integration"),
+            .key = group + '\n' + field::receiver(event) + '\n' + field::integration(event),
             .record = {.title = title == m_titleByGroup.end() ? alertTitle(event) : title->second,
                 .state = isResolved ? StoredRecord::State::Resolved : StoredRecord::State::Active,
                 .isLocal = event.kind != kind::nflogMerged,
-                .peer = event.fieldText("from"),
+                .peer = field::from(event),
                 .at = event.at,
-                .groupKey = lab::formatGroupLabels(group)}});
+                .groupKey = formatGroupLabels(group)},
+            .event = event.id,
+            .update = updateKindOf(event),
+            .description = formatGroupLabels(group) + " → " + field::receiver(event)});
 }
 
 void GossipHistory::addGroup(const Event& event)
 {
     auto& member = m_members[event.node];
-    if (auto key = lab::formatGroupLabels(event.fieldText("group")); !usesGroupKey(member, key, event.at))
-        appendBounded(member.groups, {.at = event.at, .key = std::move(key)});
+    if (auto key = formatGroupLabels(field::group(event)); !usesGroupKey(member, key, event.at))
+        appendChange(member.groups, {.at = event.at, .key = std::move(key)});
 }
 
 bool GossipHistory::usesGroupKey(const MemberHistory& member, const std::string& key, Time moment)
@@ -121,19 +130,21 @@ bool GossipHistory::usesGroupKey(const MemberHistory& member, const std::string&
 
 void GossipHistory::addSilence(const Event& event)
 {
-    const bool isExpired = event.kind == kind::silenceExpired || event.fieldText("state") == "expired";
-    appendBounded(m_members[event.node].silences,
+    const bool isExpired = event.kind == kind::silenceExpired || field::isExpired(event);
+    appendChange(m_members[event.node].silences,
         {.at = event.at,
-            .key = event.fieldText("id"),
-            .record = {.title = silenceTitle(event.fieldText("matchers")),
+            .key = field::id(event),
+            .record = {.title = silenceTitle(field::matchers(event)),
                 .isLocal = event.kind != kind::silenceMerged,
-                .peer = event.fieldText("from"),
+                .peer = field::from(event),
                 .at = event.at},
-            .starts = event.fieldText("state") == "pending" ? parseTimeField(event, "starts", zeroTime) : zeroTime,
-            .ends = isExpired ? event.at : parseTimeField(event, "ends", Time::max()),
-            .matchers =
-                alertmanager::parseMatchers(event.fieldText("matchers")).value_or(std::vector<model::Matcher>()),
-            .cause = event.cause});
+            .starts = field::isPending(event) ? field::starts(event).value_or(zeroTime) : zeroTime,
+            .ends = isExpired ? event.at : field::ends(event).value_or(Time::max()),
+            .matchers = alertmanager::parseMatchers(field::matchers(event)).value_or(std::vector<model::Matcher>()),
+            .cause = event.cause,
+            .event = event.id,
+            .update = updateKindOf(event),
+            .description = field::matchers(event)});
 }
 
 /// Records UDP gossip that a cut link drops. TCP traffic is delayed rather than lost.
@@ -143,14 +154,14 @@ void GossipHistory::addGossipSend(const Event& event)
     const auto message = event.fieldText("message");
     if ((message != "nflog" && message != "silence") || event.fieldText("transport") != "udp")
         return;
-    const auto link = m_links.find({event.node, event.fieldText("to")});
+    const auto link = m_links.find({event.node, field::to(event)});
     const auto state = message == "nflog" ? State::EntryLost : State::SilenceLost;
     // An entry that goes back to the peer from which it came is not missed there.
     if (const auto& log = m_members[event.node].log;
-        state == State::EntryLost && !log.empty() && log.back().record.peer == event.fieldText("to"))
+        state == State::EntryLost && !log.empty() && log.back().record.peer == field::to(event))
         return;
     if (link != m_links.end() && link->second.back().state != State::Open && link->second.back().state != state)
-        appendBounded(link->second, {.at = event.at, .state = state});
+        appendChange(link->second, {.at = event.at, .state = state});
 }
 
 GossipHistory::NodeStart GossipHistory::lastStart(const MemberHistory& member, Time moment)
@@ -282,4 +293,30 @@ std::vector<LostGossip> GossipHistory::lostGossip(Time moment) const
     return out;
 }
 
-} // namespace halab::app
+std::vector<GossipSpread> GossipHistory::spreads(Time moment) const
+{
+    std::map<EventId, std::pair<const std::string*, const RecordChange*>> writes;
+    for (const auto& [node, member] : m_members)
+        for (const auto* changes : {&member.log, &member.silences})
+            for (const auto& change : *changes)
+                writes[change.event] = {&node, &change};
+    std::vector<GossipSpread> out;
+    std::map<std::string_view, std::size_t> latestByKey;
+    for (const auto& [event, write] : writes) {
+        const auto& [node, change] = write;
+        if (change->update) {
+            latestByKey[change->key] = out.size();
+            out.push_back({*change->update, change->description, {{.node = *node, .at = change->at, .event = event}}});
+        } else if (!change->record.isLocal && latestByKey.contains(change->key)) {
+            auto& spread = out[latestByKey[change->key]];
+            const bool joinedLater = lastStart(m_members.at(*node), change->at).at > spread.createdAt();
+            if (std::ranges::count(spread.receipts, *node, &GossipSpread::Receipt::node) == 0)
+                spread.receipts.push_back({*node, change->at, event, joinedLater});
+        }
+    }
+    std::erase_if(out, [moment](const GossipSpread& spread) { return spread.createdAt() > moment; });
+    std::ranges::reverse(out);
+    return out;
+}
+
+} // namespace halab::tracking

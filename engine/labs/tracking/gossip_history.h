@@ -4,9 +4,11 @@
 // and silences that the node wrote or received. Also tracks the gossip lost on cut links. Records from before a node's
 // last start are not reported, because the trace doesn't show what a node loads from disk.
 
-#include "common/node_state/topology_state.h"
 #include "exercise/cluster_view.h"
+#include "host/trace.h"
 #include "model/matcher.h"
+#include "tracking/gossip_spread.h"
+#include "tracking/stored_records.h"
 
 #include <deque>
 #include <map>
@@ -14,7 +16,7 @@
 #include <utility>
 #include <vector>
 
-namespace halab::app {
+namespace halab::tracking {
 
 class GossipHistory {
 public:
@@ -36,6 +38,8 @@ public:
     /// Returns one entry for each link direction that is cut at `moment` and has dropped gossip. The entry describes
     /// only the last loss.
     std::vector<LostGossip> lostGossip(Time moment) const;
+    /// Returns the updates that were created up to `moment`, newest first. Their receipts may be later.
+    std::vector<GossipSpread> spreads(Time moment) const;
 
 private:
     /// One write to a notification log entry or a silence.
@@ -49,6 +53,9 @@ private:
         Time starts = zeroTime, ends = Time::max();
         std::vector<model::Matcher> matchers = {}; ///< Of a silence. Empty if they cannot be parsed.
         EventId cause = 0; ///< Of a merged silence: the gossip message that brought it.
+        EventId event = 0;
+        std::optional<GossipSpread::UpdateKind> update = {}; ///< Set if the node gossips this write as its own.
+        std::string description = {}; ///< See GossipSpread.
     };
     struct NodeStart {
         Time at = zeroTime;
@@ -94,4 +101,4 @@ private:
     std::map<std::string, std::string> m_titleByGroup; ///< Alert title of each group's latest notification.
 };
 
-} // namespace halab::app
+} // namespace halab::tracking

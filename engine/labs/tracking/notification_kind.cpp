@@ -1,8 +1,8 @@
-#include "explain/notification_kind.h"
+#include "tracking/notification_kind.h"
 
 #include "base/i18n.h"
 
-namespace halab::explain {
+namespace halab::tracking {
 
 std::string notificationKindText(NotificationKind kind)
 {
@@ -56,4 +56,4 @@ NotificationKind classify(const NotificationFacts& facts)
     return isReminder ? Reminder : Firing;
 }
 
-} // namespace halab::explain
+} // namespace halab::tracking

@@ -8,7 +8,7 @@
 #include <optional>
 #include <string>
 
-namespace halab::explain {
+namespace halab::tracking {
 
 enum class NotificationKind {
     Firing, ///< A firing notification that is not known to be a repeat.
@@ -50,4 +50,4 @@ struct NotificationFacts {
 
 NotificationKind classify(const NotificationFacts& facts);
 
-} // namespace halab::explain
+} // namespace halab::tracking

@@ -11,7 +11,7 @@ namespace wire_detail {
 
 enum WireType : unsigned { varint = 0, fixed64 = 1, lengthPrefixed = 2, groupStart = 3, groupEnd = 4, fixed32 = 5 };
 
-tl::unexpected<Error> refuse(std::string message) { return fail(ErrorKind::InvalidInput, std::move(message)); }
+std::unexpected<Error> refuse(std::string message) { return fail(ErrorKind::InvalidInput, std::move(message)); }
 
 /// Reads from the front of what is left.
 class Cursor {

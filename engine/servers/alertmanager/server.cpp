@@ -161,7 +161,7 @@ Status AlertmanagerNode::failed(std::string_view component, std::string_view wha
         m_failedStep = what;
     else
         logFailure(component, what, error);
-    return tl::unexpected(error);
+    return std::unexpected(error);
 }
 
 void AlertmanagerNode::logFailure(std::string_view component, std::string_view what, const Error& error)
@@ -399,7 +399,7 @@ Result<Config> AlertmanagerNode::readConfig()
 {
     const auto text = m_host.disk().read(m_options.configFile);
     auto config = text ? loadConfig(*text, m_options.configFile, m_features.matcherMode, m_traits)
-                       : Result<Config>(tl::unexpected(text.error()));
+                       : Result<Config>(std::unexpected(text.error()));
     if (!config) {
         m_reloadOk.set(0);
         m_host.trace().record(kind::configReloaded, {{"ok", false}, {"error", config.error().toString()}});

@@ -66,7 +66,7 @@ std::string Lexer::quoted(std::size_t from, std::size_t to) const
     return goQuote(text);
 }
 
-tl::unexpected<Error> Lexer::unexpected(std::string_view expected, Token got) const
+std::unexpected<Error> Lexer::unexpected(std::string_view expected, Token got) const
 {
     const std::string name = "\"" + std::string(tokenName(got)) + "\"";
     if (m_rules == ParserVersion::V2_42)
@@ -76,7 +76,7 @@ tl::unexpected<Error> Lexer::unexpected(std::string_view expected, Token got) co
         std::string(expected) + ", got " + quoted(m_start, end) + " (" + name + ") while parsing: " + quoted(m_entry, end));
 }
 
-tl::unexpected<Error> Lexer::fault(std::string message) const
+std::unexpected<Error> Lexer::fault(std::string message) const
 {
     if (m_rules != ParserVersion::V2_42)
         message += " while parsing: " + quoted(m_entry, m_at);

@@ -51,9 +51,9 @@ public:
     /// Errors show the text from here on.
     void beginEntry() { m_entry = m_at; }
     /// EXPECTED, got "TOKEN"; by later rules also the token's text, and where it stands.
-    tl::unexpected<Error> unexpected(std::string_view expected, Token got) const;
+    std::unexpected<Error> unexpected(std::string_view expected, Token got) const;
     /// The message; by later rules with what was being read.
-    tl::unexpected<Error> fault(std::string message) const;
+    std::unexpected<Error> fault(std::string message) const;
     /// parseNumber() with such an error.
     Result<double> number(std::string_view text) const;
 

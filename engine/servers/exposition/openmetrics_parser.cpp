@@ -21,7 +21,7 @@ namespace {
         return std::numeric_limits<std::int64_t>::min();
     }
 
-    tl::unexpected<Error> noEof() { return fail(ErrorKind::InvalidInput, "data does not end with # EOF"); }
+    std::unexpected<Error> noEof() { return fail(ErrorKind::InvalidInput, "data does not end with # EOF"); }
 
 } // namespace
 

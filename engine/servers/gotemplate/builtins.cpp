@@ -17,7 +17,7 @@ namespace building {
 
 using Values = ValueList;
 
-tl::unexpected<Error> wrong(std::string message) { return fail(ErrorKind::InvalidInput, std::move(message)); }
+std::unexpected<Error> wrong(std::string message) { return fail(ErrorKind::InvalidInput, std::move(message)); }
 
 enum class Basic { None, Bool, Int, Uint, Float, String };
 

@@ -7,7 +7,7 @@
 
 namespace halab::gotemplate {
 
-tl::unexpected<Error> Executor::error(const std::string& message) const
+std::unexpected<Error> Executor::error(const std::string& message) const
 {
     std::string where = "template: " + m_name;
     if (m_node != nullptr) {

@@ -28,7 +28,7 @@ private:
     enum class Jump { None, Break, Continue };
     using Operands = std::vector<NodePtr>;
 
-    tl::unexpected<Error> error(const std::string& message) const;
+    std::unexpected<Error> error(const std::string& message) const;
     void at(const Node& node) { m_node = &node; }
     Status step();
 

@@ -15,12 +15,6 @@ std::string formatFourDigits(double v) { return goFormatG(v, 4); }
 
 } // namespace
 
-std::int64_t toGoInteger(double v)
-{
-    constexpr double limit = 9223372036854775808.0;
-    return v >= -limit && v < limit ? static_cast<std::int64_t>(v) : std::numeric_limits<std::int64_t>::min();
-}
-
 std::string formatWithSmallSiPrefix(double v, const std::string& unit)
 {
     static constexpr std::array prefixes{"m", "u", "n", "p", "f", "a", "z", "y"};

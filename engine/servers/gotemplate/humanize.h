@@ -8,8 +8,6 @@
 
 namespace halab::gotemplate {
 
-/// Converts like Go's int64(float64) on amd64: out-of-range values become INT64_MIN.
-std::int64_t toGoInteger(double value);
 /// Formats `v` seconds, for example as `1d 2h 3m 4s`, `1.005s` or `12ms`.
 std::string humanizeDuration(double v);
 /// Formats a value below one with four significant digits and an SI prefix from m to y: `12m`.

@@ -98,9 +98,9 @@ Result<std::map<std::string, NodePtr>> Parser::parse()
             root->children.push_back(node);
     }
     if (failed())
-        return tl::unexpected(Error{.kind = ErrorKind::InvalidInput, .message = *m_error, .file = {}});
+        return std::unexpected(Error{.kind = ErrorKind::InvalidInput, .message = *m_error, .file = {}});
     if (!add(m_name, root))
-        return tl::unexpected(Error{.kind = ErrorKind::InvalidInput, .message = *m_error, .file = {}});
+        return std::unexpected(Error{.kind = ErrorKind::InvalidInput, .message = *m_error, .file = {}});
     return m_trees;
 }
 

@@ -23,7 +23,7 @@ Value timeValue(const GoTime& time) { return {types::time, time}; }
 Value duration(std::int64_t nanoseconds) { return {types::duration, nanoseconds}; }
 Value int64(std::int64_t value) { return {types::int64, value}; }
 Wide wide(const GoTime& time) { return Wide{time.seconds} * nanosecondsASecond + time.nanoseconds; }
-tl::unexpected<Error> wrong(const char* message) { return fail(ErrorKind::InvalidInput, message); }
+std::unexpected<Error> wrong(const char* message) { return fail(ErrorKind::InvalidInput, message); }
 
 /// Nanoseconds since 1970 as 64 bits, wrapping as Go's do.
 std::int64_t wrapped(Wide value) { return static_cast<std::int64_t>(static_cast<std::uint64_t>(value)); }

@@ -66,7 +66,7 @@ Call Memberlist::pushPull(const SocketAddress& to, bool join, std::function<void
             .done =
                 [this, to, done = std::move(done)](const Result<std::optional<wire::StreamMessage>>& answer) {
                     if (!answer)
-                        return done(tl::unexpected(answer.error()));
+                        return done(std::unexpected(answer.error()));
                     const auto& message = **answer;
                     if (const auto* state = std::get_if<wire::PushPull>(&message))
                         return done(mergeRemoteState(*state, to));

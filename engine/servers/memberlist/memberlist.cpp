@@ -67,7 +67,7 @@ Status Memberlist::bind(const TransportFactory& makeTransport)
         {.packet = [this](SocketAddress from, std::string_view packet) { received(from, packet); },
             .stream = [this](std::unique_ptr<Stream> stream) { accepted(std::move(stream)); }});
     if (!transport)
-        return tl::unexpected(transport.error());
+        return std::unexpected(transport.error());
     m_transport = std::move(*transport);
 
     if (!m_config.advertiseAddress.empty()) {
@@ -116,8 +116,6 @@ void Memberlist::log(std::string_view level, const std::string& message)
         line += static_cast<char>(c - 'a' + 'A');
     m_host.trace().log("debug", "cluster", "", {{"memberlist", line + "] memberlist: " + message + "\n"}});
 }
-
-std::vector<const Node*> Memberlist::nodes() const { return {m_nodes.begin(), m_nodes.end()}; }
 
 std::vector<const Node*> Memberlist::members() const
 {
@@ -252,7 +250,7 @@ Call Memberlist::sendReliable(const SocketAddress& to, std::string message, std:
                 },
             .awaitsAnswer = false,
             .done = [done = std::move(done)](
-                        const auto& outcome) { done(outcome ? Status{} : Status{tl::unexpected(outcome.error())}); },
+                        const auto& outcome) { done(outcome ? Status{} : Status{std::unexpected(outcome.error())}); },
         });
 }
 

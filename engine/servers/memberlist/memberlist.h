@@ -67,8 +67,6 @@ public:
     const std::string& name() const { return m_config.name; }
     SocketAddress address() const { return m_advertised; }
     int healthScore() const { return m_awareness.score(); }
-    /// All that are known, gone ones included, in the (shuffled) order of the table.
-    std::vector<const Node*> nodes() const;
     /// Alive and suspect ones, self included, in the order of the table.
     std::vector<const Node*> members() const;
     std::size_t memberCount() const;

@@ -48,7 +48,7 @@ public:
     }
 
 private:
-    static tl::unexpected<Error> refused(const char* what, const SocketAddress& local, const Error& error)
+    static std::unexpected<Error> refused(const char* what, const SocketAddress& local, const Error& error)
     {
         return fail(error.kind,
             "Could not set up network transport: failed to obtain an address: Failed to start " + std::string(what) +

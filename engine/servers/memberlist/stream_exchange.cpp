@@ -16,7 +16,7 @@ StreamExchange::StreamExchange(Clock& clock, Transport& transport, Plan plan)
         if (stream)
             connected(std::move(*stream));
         else
-            finish(tl::unexpected(stream.error()));
+            finish(std::unexpected(stream.error()));
     });
 }
 
@@ -36,7 +36,7 @@ void StreamExchange::connected(std::unique_ptr<Stream> stream)
         .data = [this](std::string_view bytes) { received(bytes); },
         .closed =
             [this](const std::optional<Error>& error) {
-                finish(error ? tl::unexpected(*error) : fail(ErrorKind::Network, "EOF"));
+                finish(error ? std::unexpected(*error) : fail(ErrorKind::Network, "EOF"));
             },
     });
 }

@@ -348,6 +348,15 @@ std::string_view LabelsBuilder::get(std::string_view name) const
     return at != m_pairs.end() && at->first == name ? at->second : std::string_view{};
 }
 
+Labels labelsFromJson(const json::Value& object)
+{
+    std::vector<Labels::Pair> pairs;
+    if (const auto* members = object.object())
+        for (const auto& [name, value] : *members)
+            pairs.emplace_back(name, value.text());
+    return Labels::from(std::move(pairs));
+}
+
 std::string fingerprintText(std::uint64_t fingerprint)
 {
     constexpr char digits[] = "0123456789abcdef";

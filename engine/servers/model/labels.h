@@ -2,6 +2,8 @@
 
 // Label sets: sorted by name, no empty values, no duplicate names.
 
+#include "base/json.h"
+
 #include <cstddef>
 #include <cstdint>
 #include <initializer_list>
@@ -129,6 +131,9 @@ private:
     std::vector<Labels::View> m_pairs;
     std::vector<std::unique_ptr<char[]>> m_texts; ///< behind the views of what was set
 };
+
+/// Returns the labels in a JSON object of names and values, or no labels if `object` is something else.
+Labels labelsFromJson(const json::Value& object);
 
 /// 16 hexadecimal digits.
 std::string fingerprintText(std::uint64_t fingerprint);

@@ -22,11 +22,6 @@ bool isServerOnlyFlag(std::string_view flag)
 constexpr std::array<std::string_view, 10> agentApiPaths{"/targets", "/targets/metadata", "/metadata", "/scrape_pools",
     "/status/config", "/status/flags", "/status/runtimeinfo", "/status/buildinfo", "/status/walreplay", "/write"};
 
-http::Response plainTextResponse(int status, std::string text)
-{
-    return {.status = status, .headers = {{"Content-Type", "text/plain; charset=utf-8"}}, .body = std::move(text)};
-}
-
 } // namespace
 
 Status checkModeFlags(const std::vector<std::string>& arguments, const Options& options)
@@ -76,11 +71,11 @@ std::optional<http::Response> agentModeResponse(std::string_view path)
 {
     constexpr std::string_view apiPrefix = "/api/v1";
     if (path == "/-/ready")
-        return plainTextResponse(200, "Prometheus Agent is Ready.\n");
+        return http::plainTextResponse(200, "Prometheus Agent is Ready.\n");
     if (path == "/-/healthy")
-        return plainTextResponse(200, "Prometheus Agent is Healthy.\n");
+        return http::plainTextResponse(200, "Prometheus Agent is Healthy.\n");
     if (path == "/federate")
-        return plainTextResponse(500, "unsupported operation with WAL-only storage\n");
+        return http::plainTextResponse(500, "unsupported operation with WAL-only storage\n");
     if (!path.starts_with(apiPrefix) ||
         std::ranges::find(agentApiPaths, path.substr(apiPrefix.size())) != agentApiPaths.end())
         return std::nullopt;

@@ -54,7 +54,7 @@ Status logged(Host& host, std::string_view what, const Error& error)
         fields.emplace_back("column", static_cast<std::int64_t>(error.column));
     }
     host.trace().log("error", "", what, std::move(fields));
-    return tl::unexpected(error);
+    return std::unexpected(error);
 }
 
 class PrometheusNode : public Node {
@@ -461,7 +461,7 @@ Result<LoadedConfig> PrometheusNode::load(const std::string& prefix)
     if (!config) {
         Error error = std::move(config).error();
         error.message.insert(0, prefix);
-        return tl::unexpected(std::move(error));
+        return std::unexpected(std::move(error));
     }
     if (m_options.agent.isOn)
         HALAB_TRY(checkAgentConfig(*config));
@@ -530,7 +530,7 @@ Status PrometheusNode::loadAndApply()
         else
             warnAboutUnexpandedVariables(labels, trace);
     }
-    Status applied = loaded ? apply(std::move(*loaded)) : tl::unexpected(loaded.error());
+    Status applied = loaded ? apply(std::move(*loaded)) : std::unexpected(loaded.error());
     m_state.reloadSucceeded = applied.has_value();
     m_reloadOk.set(applied ? 1 : 0);
     notify(reloadFailedNotice, !applied);

@@ -29,7 +29,7 @@ struct ParseFault {
 };
 
 /// parseExpr (engine.h) for those who want to know where the fault is.
-tl::expected<ExprPtr, ParseFault> parse(std::string_view text, const Semantics& semantics);
+std::expected<ExprPtr, ParseFault> parse(std::string_view text, const Semantics& semantics);
 
 /// The matchers of a selector. Nothing is asked of them, so `{}` is fine. Errors as text.
 Result<std::vector<model::Matcher>> parseMetricSelector(std::string_view text, const Semantics& semantics);

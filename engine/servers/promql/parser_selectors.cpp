@@ -142,7 +142,7 @@ bool Parser::matcher(std::vector<model::Matcher>& out)
     const bool readsAlone = made ? made->isRegex() && value.find(')') != std::string::npos : m_semantics.hasDetailedParseErrors;
     if (readsAlone)
         if (auto alone = Regex::compile(value); !alone)
-            made = tl::unexpected(alone.error());
+            made = std::unexpected(alone.error());
     if (!made) {
         failAt(name.position, m_end, made.error().message);
         return false;

@@ -25,20 +25,20 @@ public:
     {
     }
 
-    tl::expected<SeriesDescription, ParseFault> parseDescription()
+    std::expected<SeriesDescription, ParseFault> parseDescription()
     {
         if (!metric() || !values() || failed())
-            return tl::unexpected(*fault());
+            return std::unexpected(*fault());
         return std::move(m_out);
     }
 
-    tl::expected<std::vector<model::Labels::Pair>, ParseFault> parseMetric()
+    std::expected<std::vector<model::Labels::Pair>, ParseFault> parseMetric()
     {
         auto labels = metricLabels();
         if (!failed() && peek().token != Token::EndOfInput)
             unexpected();
         if (failed())
-            return tl::unexpected(*fault());
+            return std::unexpected(*fault());
         return labels;
     }
 
@@ -294,7 +294,7 @@ private:
 
 } // namespace
 
-tl::expected<SeriesDescription, ParseFault> parseSeriesDescription(std::string_view text, const Semantics& semantics)
+std::expected<SeriesDescription, ParseFault> parseSeriesDescription(std::string_view text, const Semantics& semantics)
 {
     return SeriesParser(text, semantics, Lexer::Language::SeriesDescription).parseDescription();
 }

@@ -25,7 +25,7 @@ struct SeriesDescription {
 };
 
 /// Words are the original's: `1:22: parse error: unexpected " " in series values` (faultText).
-tl::expected<SeriesDescription, ParseFault> parseSeriesDescription(std::string_view text, const Semantics& semantics);
+std::expected<SeriesDescription, ParseFault> parseSeriesDescription(std::string_view text, const Semantics& semantics);
 
 /// A metric alone, `foo{a="b"}`, as its labels in order; nothing at all is the metric without labels. As in the
 /// original, empty labels stay where the metric has no name in front of the braces.

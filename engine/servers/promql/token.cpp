@@ -1,5 +1,6 @@
 #include "promql/token.h"
 
+#include "base/ascii.h"
 #include "base/gotext.h"
 #include "base/runes.h"
 
@@ -90,9 +91,7 @@ std::string_view spelling(Token token)
 
 Token keyword(std::string_view word)
 {
-    std::string lower(word);
-    std::transform(lower.begin(), lower.end(), lower.begin(),
-        [](char c) { return c >= 'A' && c <= 'Z' ? static_cast<char>(c - 'A' + 'a') : c; });
+    const auto lower = lowerAscii(std::string(word));
     if (lower == "nan")
         return Token::Number;
     for (const auto& [token, text] : words)

@@ -248,7 +248,7 @@ ValueType typeOf(const Expr::Node& node)
         node);
 }
 
-tl::expected<ExprPtr, ParseFault> parse(std::string_view text, const Semantics& semantics)
+std::expected<ExprPtr, ParseFault> parse(std::string_view text, const Semantics& semantics)
 {
     Parser parser(text, semantics);
     const auto expr = parser.parse();
@@ -258,7 +258,7 @@ tl::expected<ExprPtr, ParseFault> parse(std::string_view text, const Semantics& 
     if (!fault && expr->height > acceptedHeightMax)
         fault = ParseFault{expr->position, expr->end, "expression is nested too deeply"};
     if (fault)
-        return tl::unexpected(std::move(*fault));
+        return std::unexpected(std::move(*fault));
     settleStepInvariance(const_cast<Expr&>(*expr));
     return expr;
 }

@@ -1,9 +1,7 @@
 #include "receiver/inbox.h"
-#include "base/html.h"
 
 #include "base/rfc3339.h"
 #include "base/text.h"
-#include "base/display_escape.h"
 #include "model/labels.h"
 
 #include <set>
@@ -36,15 +34,6 @@ void writeValue(json::Writer& writer, const json::Value& value)
         writer.null();
 }
 
-std::string labelsText(const json::Value& labels)
-{
-    std::vector<model::Labels::Pair> pairs;
-    if (const auto* object = labels.object())
-        for (const auto& [name, value] : *object)
-            pairs.emplace_back(name, value.text());
-    return model::Labels::from(std::move(pairs)).toString();
-}
-
 /// The names and instances of several alerts.
 struct AlertNames {
     std::set<std::string> names, instances;
@@ -58,17 +47,6 @@ struct AlertNames {
     }
     std::string text() const { return joined(names) + (instances.empty() ? "" : " (" + joined(instances) + ')'); }
 };
-
-std::string cell(const std::string& text) { return escapeHtml(escapeLineForDisplay(text)); }
-
-constexpr char pageHead[] = R"(<!DOCTYPE html>
-<html lang="en"><head><meta charset="utf-8"><title>Receiver</title><style>
-body{font-family:sans-serif;margin:2em;color:#222;background:#fff}
-table{border-collapse:collapse}td,th{padding:.3em .8em;border-bottom:1px solid #ccc;text-align:left;vertical-align:top}
-.firing{color:#b3261e}.resolved{color:#1b6e33}</style></head><body><h1>Receiver</h1>
-<p>Newest first. The same as <a href="api/notifications">JSON</a>; <a href="metrics">metrics</a>.</p>
-<table><tr><th>Received</th><th>From</th><th>Service</th><th>Status</th><th>Message</th><th>Receiver</th><th>Group</th></tr>
-)";
 
 } // namespace
 
@@ -95,7 +73,7 @@ Notification readNotification(std::string_view body)
     notification.firingAlerts = firing.text();
     notification.resolvedAlerts = resolved.text();
     if (message["alerts"].size() > 0)
-        notification.labels = labelsText(message["alerts"].at(0)["labels"]);
+        notification.labels = model::labelsFromJson(message["alerts"].at(0)["labels"]).toString();
     json::Writer writer;
     writeValue(writer, message["alerts"]);
     notification.alerts = writer.take();
@@ -133,21 +111,6 @@ std::string Inbox::toJson() const
     }
     writer.endArray();
     return writer.take() + "\n";
-}
-
-std::string Inbox::toHtml() const
-{
-    std::string page = pageHead;
-    for (auto one = m_all.rbegin(); one != m_all.rend(); ++one) {
-        const auto alerts = one->alertname + (one->instances.empty() ? "" : " on ") + one->instances + " ("
-            + std::to_string(one->firing) + " firing, " + std::to_string(one->resolved) + " resolved)";
-        page += "<tr><td>" + formatRfc3339Milli(one->received) + "</td><td>" + cell(one->from) +
-            "</td><td>" + cell(one->service) + "</td><td class=\"" + (one->status == "resolved" ? "resolved" : "firing") + "\">" +
-            cell(one->status) + "</td><td>" + cell(one->title.empty() ? alerts : one->title) + "</td><td>" +
-            cell(one->receiver) +
-            "</td><td><code>" + cell(one->groupKey) + "</code></td></tr>\n";
-    }
-    return page + "</table>" + (m_all.empty() ? "<p>Nothing yet.</p>" : "") + "</body></html>\n";
 }
 
 } // namespace halab::receiver

@@ -5,6 +5,7 @@
 #include "base/json.h"
 #include "base/result.h"
 #include "base/time.h"
+#include "host/trace.h"
 
 #include <cstddef>
 #include <deque>
@@ -16,6 +17,7 @@ namespace halab::receiver {
 /// One notification. What is no Alertmanager's webhook has no group and no alerts, but its body.
 struct Notification {
     Time received = zeroTime;
+    EventId event = 0; ///< The event that recorded its arrival.
     std::string from; ///< the sender's name, or its address where it has none
     std::string path;
     std::string service; ///< which it is meant for: "webhook", "slack" …; empty = unknown
@@ -41,7 +43,6 @@ public:
     const std::deque<Notification>& all() const { return m_all; }
 
     std::string toJson() const;
-    std::string toHtml() const;
 
 private:
     std::deque<Notification> m_all;

@@ -2,6 +2,7 @@
 
 #include "base/ascii.h"
 #include "base/base64.h"
+#include "base/hash.h"
 
 #include <utility>
 
@@ -12,23 +13,13 @@ namespace {
 constexpr std::size_t lineBytesMax = 64 * 1024;
 constexpr std::size_t recipientBytesMax = 64 * 1024; ///< For all recipients of one message.
 
-int hexDigit(char c)
-{
-    return c >= '0' && c <= '9' ? c - '0'
-        : c >= 'A' && c <= 'F'  ? c - 'A' + 10
-        : c >= 'a' && c <= 'f'  ? c - 'a' + 10
-                                : -1;
-}
-
 /// Decodes the Q encoding of RFC 2047: "=5BFIRING:1=5D_all" → "[FIRING:1] all".
 std::string decodeQEncoding(std::string_view text)
 {
     std::string out;
     for (std::size_t i = 0; i < text.size(); ++i) {
-        const bool isEscape =
-            text[i] == '=' && i + 2 < text.size() && hexDigit(text[i + 1]) >= 0 && hexDigit(text[i + 2]) >= 0;
-        if (isEscape) {
-            out += static_cast<char>(hexDigit(text[i + 1]) * 16 + hexDigit(text[i + 2]));
+        if (const auto byte = text[i] == '=' ? fromHex(text.substr(i + 1, 2)) : std::string(); !byte.empty()) {
+            out += byte;
             i += 2;
         } else {
             out += text[i] == '_' ? ' ' : text[i];

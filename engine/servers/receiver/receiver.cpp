@@ -9,6 +9,7 @@
 #include "host/vocabulary.h"
 #include "receiver/inbox.h"
 #include "receiver/mail.h"
+#include "receiver/page.h"
 #include "receiver/services.h"
 
 #include <map>
@@ -20,11 +21,6 @@ namespace {
 
 constexpr std::size_t bodyBytesMax = 8 * 1024 * 1024;
 constexpr std::size_t waitingMax = 1000; ///< answers held back at once; further ones are given at once
-
-http::Response textAnswer(int status, std::string text)
-{
-    return {.status = status, .headers = {{"Content-Type", "text/plain; charset=utf-8"}}, .body = std::move(text)};
-}
 
 class ReceiverNode : public Node {
 public:
@@ -82,9 +78,6 @@ private:
     void declareRoutes()
     {
         using http::PathParameters, http::Request, http::Responder;
-        m_router.on("GET", "/", [this](const Request&, const PathParameters&, const Responder& responder) {
-            responder.send({.headers = {{"Content-Type", "text/html; charset=utf-8"}}, .body = m_inbox.toHtml()});
-        });
         m_router.on(
             "GET", "/api/notifications", [this](const Request&, const PathParameters&, const Responder& responder) {
                 responder.send({.headers = {{"Content-Type", "application/json"}}, .body = m_inbox.toJson()});
@@ -96,7 +89,7 @@ private:
         });
         for (const char* path : {"/-/healthy", "/-/ready"})
             m_router.on("GET", path, [](const Request&, const PathParameters&, const Responder& responder) {
-                responder.send(textAnswer(200, "OK"));
+                responder.send(http::plainTextResponse(200, "OK"));
             });
         const auto handle = [this](const Request& request, const PathParameters&, const Responder& responder) {
             answer(responder, receive(request));
@@ -104,10 +97,14 @@ private:
         for (const char* method : {"POST", "PUT"})
             for (const char* path : {"/", "/*rest"})
                 m_router.on(method, path, handle);
-        m_router.on("GET", "/*rest", [](const Request& request, const PathParameters&, const Responder& responder) {
-            auto token = answerTokenRequest(request, {});
-            responder.send(token ? std::move(*token) : textAnswer(404, "404 page not found\n"));
-        });
+        const auto serve = [this](const Request& request, const PathParameters&, const Responder& responder) {
+            auto found = findPagePart(request.path, m_host, m_inbox);
+            if (!found)
+                found = answerTokenRequest(request, {});
+            responder.send(found ? std::move(*found) : http::plainTextResponse(404, "404 page not found\n"));
+        };
+        for (const char* path : {"/", "/*rest"})
+            m_router.on("GET", path, serve);
     }
 
     http::Response receive(const http::Request& request)
@@ -174,7 +171,7 @@ private:
     void answer(const http::Responder& responder, http::Response response)
     {
         if (m_options.answerStatus != 0)
-            response = textAnswer(static_cast<int>(m_options.answerStatus), "this receiver was told to refuse");
+            response = http::plainTextResponse(static_cast<int>(m_options.answerStatus), "this receiver was told to refuse");
         if (m_options.answerDelay == Duration::zero() || m_waiting.size() >= waitingMax)
             return responder.send(std::move(response));
         const auto id = m_nextWaiting++;
@@ -195,10 +192,10 @@ private:
     http::Response refuse(const http::Request& request, const std::string& why)
     {
         countBad(request, why);
-        return textAnswer(400, "cannot read the notification: the body is no JSON: " + why + "\n");
+        return http::plainTextResponse(400, "cannot read the notification: the body is no JSON: " + why + "\n");
     }
 
-    void record(const Notification& one)
+    void record(Notification& one)
     {
         m_metrics
             .counter("halab_receiver_notifications_total", "Notifications received, by status.", {"status"},
@@ -214,7 +211,7 @@ private:
         }
         if (!one.reason.empty())
             fields.emplace_back("reason_told", one.reason);
-        m_host.trace().record(kind::notificationReceived, std::move(fields));
+        one.event = m_host.trace().record(kind::notificationReceived, std::move(fields));
         m_host.trace().log("info", "receiver", "Notification received",
             {{"from", one.from}, {"service", one.service}, {"status", one.status}, {"alertname", one.alertname},
                 {"firing", static_cast<std::int64_t>(one.firing)},

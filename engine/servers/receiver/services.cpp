@@ -19,11 +19,6 @@ http::Response jsonAnswer(int status, std::string body)
     return {.status = status, .headers = {{"Content-Type", jsonType}}, .body = std::move(body)};
 }
 
-http::Response plainAnswer(std::string body)
-{
-    return {.status = 200, .headers = {{"Content-Type", "text/plain; charset=utf-8"}}, .body = std::move(body)};
-}
-
 struct Message {
     const http::Request& request;
     const json::Value& json; ///< null where the body is a form
@@ -44,13 +39,13 @@ ServiceRequest spoken(const char* service, std::string title, http::Response ans
 
 ServiceRequest readWebhook(const Message& m)
 {
-    return {"webhook", m.json["status"].text(), {}, plainAnswer("")};
+    return {"webhook", m.json["status"].text(), {}, http::plainTextResponse(200, "")};
 }
 
 ServiceRequest readSlack(const Message& m)
 {
     const auto& attachment = m.json["attachments"].at(0);
-    auto read = spoken("slack", attachment["title"].text(attachment["fallback"].text()), plainAnswer("ok"));
+    auto read = spoken("slack", attachment["title"].text(attachment["fallback"].text()), http::plainTextResponse(200, "ok"));
     if (read.status.empty())
         read.status = attachment["color"].text() == "good" ? "resolved" : "firing";
     return read;
@@ -183,7 +178,7 @@ ServiceRequest readWebex(const Message& m)
 
 ServiceRequest readTeams(const Message& m)
 {
-    return spoken("msteams", m.json["title"].text(m.json["summary"].text()), plainAnswer("1"));
+    return spoken("msteams", m.json["title"].text(m.json["summary"].text()), http::plainTextResponse(200, "1"));
 }
 
 /// The answer of a workflow, which has taken the card and says no more.
@@ -287,7 +282,7 @@ Result<ServiceRequest> recogniseService(const http::Request& request, const std:
         read.title = firstLine(read.title);
         return read;
     }
-    return ServiceRequest{{}, value["status"].text(), {}, plainAnswer("")};
+    return ServiceRequest{{}, value["status"].text(), {}, http::plainTextResponse(200, "")};
 }
 
 std::optional<http::Response> answerTokenRequest(const http::Request& request, const std::string& body)

@@ -1,9 +1,9 @@
 // Tests finding a lab by its symptom or number, and the table of `halab labs`.
 
+#include "base/text_wrap.h"
 #include "cli/lab_table.h"
 #include "common/data_folder.h"
 #include "common/search/lab_search.h"
-#include "common/text_wrap.h"
 #include "gui/learn/course/course_search.h"
 #include "support/registry.h"
 
@@ -161,7 +161,7 @@ private Q_SLOTS:
         QCOMPARE(usual.at(3), "  C3  Challenge: get past a silence   7 min  not passed, 40 points");
         for (int columns = 10; columns <= 100; ++columns)
             for (const auto& line : formatLabTable(rows, {"Your next exercise: halab run 10"}, columns))
-                QVERIFY2(displayWidth(line) <= columns && line.find('\033') == std::string::npos, line.c_str());
+                QVERIFY2(halab::displayWidth(line) <= columns && line.find('\033') == std::string::npos, line.c_str());
     }
 
 private:

@@ -1,9 +1,9 @@
 // Tests a teacher's custom labs in the window: on the start page, in the day plan, and imported from another folder.
 
 #include "app/course/course_folder.h"
-#include "common/new_lab.h"
+#include "common/labs/new_lab.h"
+#include "common/labs/user_labs.h"
 #include "common/progress/saved_runs.h"
-#include "common/user_labs.h"
 #include "exercise/score.h"
 #include "gui/learn/course/exercise_row.h"
 #include "gui/learn/course/lab_list.h"

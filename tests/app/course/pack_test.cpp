@@ -1,13 +1,12 @@
 // Tests `halab pack`, and how the window displays a course pack. Uses a fake web page; tests/web covers the real one.
 
 #include "app/lab_window.h"
-#include "common/course_pack.h"
+#include "common/labs/course_pack.h"
 #include "common/progress/saved_runs.h"
 #include "gui/learn/course/lab_list.h"
 #include "gui/learn/course/learning_record.h"
 #include "gui/shell/opening/packed_course.h"
 #include "oracle/processes.h"
-#include "redact/redactor.h"
 #include "support/registry.h"
 #include "support/small_lab.h"
 #include "support/zip_parts.h"
@@ -183,36 +182,20 @@ private Q_SLOTS:
         QCOMPARE(readBytes("mine.zip"), "mine");
     }
 
-    void warnsAboutSecretWithoutPrintingIt()
+    void leavesOutSecretsUnlessTheyAreMadeUp()
     {
-        QVERIFY(test::writeSmallLab(path("leaky"), "# password: hunter22\n"));
-        const auto result = runPack({"--output=out", "leaky"});
-        QCOMPARE(result.code, 0);
-        const auto line = QByteArray::number(readBytes("leaky/lab.yaml").count('\n'));
-        QVERIFY2(result.out.contains("leaky/lab.yaml:" + line + ": warning: this looks like a secret"),
-            result.out.constData());
-        QVERIFY(!(result.out + result.err).contains("hunter22"));
-    }
-
-    void detectsLinesWithSecrets_data()
-    {
-        QTest::addColumn<bool>("isSecret");
-        for (const char* line : {"smtp_auth_password: hunter22", "- {routing_key: 'abc123', x: y}", R"("token":"abc")",
-                 "url: https://hooks.slack.com/services/T0/B0/x", "--url=http://me:pw@example.org/",
-                 "Authorization: Bearer abc", "-----BEGIN RSA PRIVATE KEY-----", "basic_auth: {password: x1}",
-                 "alice: $2y$10$abcdefgh", "text: curl -H 'X: Bearer abcdefgh'", "url: http://webhook:8080/?token=abc",
-                 "password: changeme"})
-            QTest::newRow(line) << true;
-        for (const char* line : {"password_file: /run/password", "password: ${PASSWORD}",
-                 "authorization:", "url: http://webhook:8080/", "webhook_url: http://webhook:8080/chat", "key: app",
-                 "url: http://webhook:8080/hooks/pager", "{password: ''}"})
-            QTest::newRow(line) << false;
-    }
-    void detectsLinesWithSecrets()
-    {
-        QFETCH(const bool, isSecret);
-        QCOMPARE(redact::findLinesWithSecrets("a.yml", std::string("a: b\n") + QTest::currentDataTag()),
-            isSecret ? std::vector{2} : std::vector<int>());
+        for (const bool isMadeUp : {false, true}) {
+            const QByteArray comment = isMadeUp ? "# halab: allow secret\n" : "";
+            QVERIFY(
+                test::writeSmallLab(path("leaky"), comment + "objectives: ['Open https://me:hunter22@a.example/']\n"));
+            const auto result = runPack({"--output=out", "--replace", "leaky"});
+            QCOMPARE(result.code, 0);
+            QCOMPARE(result.out.contains("Left out a secret of leaky: lab.yaml, line "), !isMadeUp);
+            QVERIFY(!(result.out + result.err).contains("hunter22"));
+            const auto pack = parseCoursePack(embeddedPackJson("out"));
+            QVERIFY(pack);
+            QCOMPARE(pack->labs.front().bundle->files().at("lab.yaml").find("hunter22") != std::string::npos, isMadeUp);
+        }
     }
 
     void rejectsCorruptPack()

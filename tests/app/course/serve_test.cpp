@@ -1,6 +1,7 @@
 // Tests `halab serve`, which serves a folder over HTTP and prints its URL.
 
 #include "app/waiting.h"
+#include "base/zip.h"
 #include "support/http_connection.h"
 #include "support/real_time.h"
 
@@ -74,8 +75,13 @@ private Q_SLOTS:
 
     void servesArchiveOfRelease()
     {
-        const auto archive = m_folder.filePath(QStringLiteral("web.tar.gz"));
-        QCOMPARE(QProcess::execute("tar", {"-czf", archive, "-C", m_folder.path(), "page"}), 0);
+        const auto archive = m_folder.filePath(QStringLiteral("web.zip"));
+        const auto writeArchive = [&](const std::string& path) {
+            QFile file(archive);
+            const auto bytes = halab::makeZipArchive({{.name = path, .bytes = "<title>page</title>"}});
+            return file.open(QIODevice::WriteOnly) && file.write(QByteArray::fromStdString(bytes)) > 0;
+        };
+        QVERIFY(writeArchive("halab-1.7.0-web/index.html"));
         QProcess program;
         startServe(program, {"127.0.0.1:0", "--folder", archive});
         QByteArray out;
@@ -86,8 +92,7 @@ private Q_SLOTS:
         program.terminate();
         QVERIFY(program.waitForFinished(test::waitTimeoutMs));
 
-        QCOMPARE(
-            QProcess::execute("tar", {"-czPf", archive, "-C", m_folder.path(), "page", "page/../page/index.html"}), 0);
+        QVERIFY(writeArchive("page/../page/index.html"));
         startServe(program, {"127.0.0.1:0", "--folder", archive});
         QVERIFY(program.waitForFinished(test::waitTimeoutMs) && program.readAllStandardError().contains("is damaged"));
     }

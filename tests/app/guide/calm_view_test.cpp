@@ -369,15 +369,18 @@ private Q_SLOTS:
         open("silence-sync");
         m_lab->window().controller().setLabPauses(false);
         QVERIFY(m_student->getsSolvedUpTo("expire"));
-        while (auto* next = find("nextStep"))
-            m_student->click(next);
+        QVERIFY(m_student->waitFor([&] { // the guide may show a finished step later than the snapshot does
+            if (auto* next = find("nextStep"))
+                m_student->click(next);
+            return find("cardButton") != nullptr;
+        }));
         m_lab->window().controller().request("alertmanager-1", "POST", "/api/v2/silences",
             R"({"matchers": [{"name": "job", "value": "db", "isRegex": false}], "startsAt": "2000-01-01T00:00:00Z",
                 "endsAt": "2100-01-01T00:00:00Z", "createdBy": "test", "comment": "another one"})",
             this, [](const LabAccess::Answer&) {});
         const auto activeCount = [&] { return m_student->snapshot()->nodes.front().silencesActive; };
         QVERIFY(m_student->waitFor([&] { return activeCount() == 2; }));
-        m_student->click(find("cardButton"));
+        m_student->click(waitForControl("cardButton"));
         QVERIFY(waitForControl("expire"));
         QVERIFY(m_student->hearsFromLab());
         QCOMPARE(activeCount(), 2);

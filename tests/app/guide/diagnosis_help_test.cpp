@@ -21,7 +21,8 @@ private Q_SLOTS:
     static void keepsTryItWhileTheFinishedStepIsShown()
     {
         QSettings().setValue(QStringLiteral("details"), false); // otherwise, LabWindow leaves each finished step
-        LabWindow lab(QSize(1366, 768));
+        LabWindow lab(
+            QSize(1366, 1200)); // A lower panel closes the card whenever a growing step pushes it to the edge.
         lab.useLoopback();
         Student student(lab.window());
         lab.open(QStringLiteral("silence-sync"));

@@ -112,9 +112,7 @@ private Q_SLOTS:
     {
         PanelFixture window({316, 860});
         auto done = guideAtStep(4);
-        done.forks = {{.title = "The first Alertmanager crashes before it sends the notification",
-            .description = {},
-            .stepId = "stop"}};
+        done.forks = {{.title = "The first Alertmanager crashes before it sends the notification", .description = {}}};
         window.show(done);
         auto* fork = window.find<QPushButton>("fork:0");
         QVERIFY(fork);

@@ -450,7 +450,7 @@ private Q_SLOTS:
             Fixture fixture;
             fixture.student.click(fixture.student.find(QStringLiteral("details")));
             QVERIFY(fixture.student.find("tab:events"));
-            for (const char* name : {"timeMenu", "export", "tab:events", "tab:sequence", "tab:runs", "collapsePane"})
+            for (const char* name : {"timeMenu", "export", "tab:events", "tab:sequence", "collapsePane"})
                 QVERIFY2(fixture.student.find(QString::fromLatin1(name)), name);
             QVERIFY(QSettings().value(QStringLiteral("details")).toBool());
         }

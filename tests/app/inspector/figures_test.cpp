@@ -11,6 +11,7 @@
 #include "gui/workspace/panes/lab_panes.h"
 #include "gui/workspace/panes/rewind_controller.h"
 #include "support/registry.h"
+#include "tracking/alerting_model.h"
 
 #include <QClipboard>
 #include <QComboBox>
@@ -211,11 +212,17 @@ private Q_SLOTS:
             addEvent(20 + after / 1000.0, "alertmanager-" + std::to_string(member),
                 after == 0 ? kind::silenceCreated : kind::silenceMerged, silence);
         FiguresPage page(m_lab->window().controller(), nullptr);
+        tracking::AlertingModel model;
+        for (const auto& event : events)
+            model.add(event);
         page.addEvents(std::make_shared<const std::vector<Event>>(std::move(events)));
         page.resize(868, 640);
-        const explain::DeliveryTracker noDeliveries;
-        const InspectionTarget inspected{
-            .node = {}, .view = nullptr, .snapshot = lab, .past = {}, .deliveries = noDeliveries};
+        const InspectionTarget inspected{.node = {},
+            .view = nullptr,
+            .snapshot = lab,
+            .past = {},
+            .deliveries = model.deliveries(),
+            .gossip = model.gossip()};
         page.InspectorPage::setVisible(true);
         page.show(inspected);
         const auto& rows = page.spreadTable()->table().rows;

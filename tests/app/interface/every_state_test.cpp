@@ -141,7 +141,7 @@ class EveryStateTest : public QObject {
     {
         auto& page = tour.lab.page();
         page.setDetails(true);
-        for (const char* id : {"picture", "sequence", "events", "runs"}) {
+        for (const char* id : {"picture", "sequence", "events"}) {
             page.showPage(QString::fromLatin1(id));
             tour.inspect(QStringLiteral("details-") + QString::fromLatin1(id));
         }

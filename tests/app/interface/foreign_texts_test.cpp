@@ -1,5 +1,5 @@
-// Tests that untrusted text cannot inject markup or control characters into terminal output, reports, logs, the
-// receiver page or the GUI.
+// Tests that untrusted text cannot inject markup or control characters into terminal output, reports, logs or the
+// GUI.
 
 #include "app/course/untrusted_lab.h"
 #include "app/lab_window.h"
@@ -11,7 +11,6 @@
 #include "gui/shell/opening/lab_consent_dialog.h"
 #include "gui/views/events/events_panel.h"
 #include "gui/workspace/panes/lab_panes.h"
-#include "receiver/inbox.h"
 #include "support/registry.h"
 
 #include <QAbstractButton>
@@ -73,19 +72,6 @@ private Q_SLOTS:
             const auto line = QString::fromStdString(logLine(event, json));
             QVERIFY2(!line.contains(u'\n') && !line.contains(QChar(0x1b)), qPrintable(line));
         }
-    }
-
-    void sanitizesReceiverPage()
-    {
-        receiver::Inbox inbox;
-        receiver::Notification notification;
-        notification.title = notification.groupKey = notification.receiver = notification.status = notification.from =
-            untrustedText.toStdString();
-        inbox.add(notification);
-        const auto page = QString::fromStdString(inbox.toHtml());
-        QVERIFY2(test::findControlCharacter(page).isEmpty(), qPrintable(test::findControlCharacter(page)));
-        QVERIFY2(!page.contains(QStringLiteral("<h1>red")) && !page.contains(QStringLiteral("<img")), qPrintable(page));
-        QCOMPARE(page.count(sanitizedUntrustedText.toHtmlEscaped().section(u'>', 0, 0)), 5);
     }
 
     /// Bold text and inline code in a lab's Markdown are rendered. HTML tags and images are not. A link becomes plain

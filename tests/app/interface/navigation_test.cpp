@@ -10,6 +10,7 @@
 #include "gui/kit/platform/tab_storage.h"
 #include "gui/operate/cluster/cluster_panel.h"
 #include "gui/operate/cluster/cluster_start.h"
+#include "gui/operate/export/export_page.h"
 #include "gui/shell/home_page.h"
 #include "support/registry.h"
 
@@ -106,8 +107,8 @@ private Q_SLOTS:
         tab.go(-1);
         QVERIFY(tab.window().isInLab());
         tab.go(1);
-        QVERIFY(tab.notice().startsWith("Forward cannot"));
-        QCOMPARE(tab.history(), "(), [lab=lose-one-prometheus], lab=lose-one-prometheus");
+        QVERIFY(tab.student().waitFor([&] { return tab.window().labExport().page()->isVisible(); }));
+        QCOMPARE(tab.history(), historyWithOverlay);
     }
 
     void keepsSharedLinkInUrlWhileShown()
@@ -307,7 +308,7 @@ private:
     static void clearTabStorage()
     {
         for (const char* key :
-            {"cluster", "own-lab", "lab/silence-sync", "lab/lose-one-prometheus", "lab/half-a-reload"})
+            {"cluster", "own-lab", "lab/silence-sync", "lab/lose-one-prometheus", "lab/half-a-reload", "lab/on-call"})
             writeTabStorage(key, {});
     }
 

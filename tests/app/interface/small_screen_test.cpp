@@ -5,7 +5,12 @@
 #include "gui/kit/widgets/wrap_label.h"
 #include "gui/learn/course/next_exercise_card.h"
 #include "gui/operate/cluster/cluster_page.h"
+#include "gui/operate/cluster/cluster_start.h"
 #include "support/registry.h"
+
+#include <QMenu>
+#include <QScrollBar>
+#include <QToolButton>
 
 #include <algorithm>
 
@@ -37,6 +42,27 @@ class SmallScreenTest : public QObject {
             qPrintable(name + u'\n' + clippedWidgets.join(u'\n')));
     }
 
+    /// Returns the widgets that reach beyond the window's right edge, scroll sideways, or have a wider menu.
+    static QStringList findWidgetsBeyondEdge(const QWidget& window)
+    {
+        QStringList out;
+        for (const auto* widget : window.findChildren<QWidget*>()) {
+            if (!widget->isVisible() || widget->window() != &window)
+                continue;
+            const auto* area = qobject_cast<const QAbstractScrollArea*>(widget);
+            const auto* bar = area ? area->horizontalScrollBar() : qobject_cast<const QScrollBar*>(widget);
+            const auto* button = qobject_cast<const QToolButton*>(widget);
+            auto* menu = button ? button->menu() : nullptr;
+            if (menu)
+                Q_EMIT menu->aboutToShow();
+            if (widget->mapTo(&window, QPoint(widget->width(), 0)).x() > window.width() ||
+                (bar && bar->orientation() == Qt::Horizontal && bar->maximum() > 0) ||
+                (menu && menu->sizeHint().width() > window.width()))
+                out << widget->metaObject()->className() + (u' ' + widget->objectName());
+        }
+        return out;
+    }
+
 private Q_SLOTS:
     void initTestCase() { LabWindow::useOwnSettings(); }
 
@@ -51,6 +77,38 @@ private Q_SLOTS:
                 return label->isHidden() || label->height() >= label->heightForWidth(label->width());
             });
         }));
+    }
+
+    void nothingLiesBeyondTheEdgeOfAPhone_data()
+    {
+        QTest::addColumn<QString>("page");
+        for (const char* page : {"home", "clusters", "board", "exercise", "incident", "cluster"})
+            QTest::newRow(page) << page;
+    }
+
+    void nothingLiesBeyondTheEdgeOfAPhone()
+    {
+        QFETCH(const QString, page);
+        LabWindow lab;
+        Student student(lab.window());
+        shrink(lab, {390, 844});
+        auto& opener = lab.window().labOpener();
+        const QMap<QString, std::function<void()>> ways{{"home", [&] { opener.showStartPage(); }},
+            {"clusters", [&] { opener.showClusterPage(); }}, {"board", [&] { opener.showIncidentBoard("on-call"); }},
+            {"exercise", [&] { opener.open("lose-one-prometheus", {}); }},
+            {"incident", [&] { opener.open("on-call", {.seed = 5}); }},
+            {"cluster", [&] { opener.openCluster(clusterFromCounts({})); }}};
+        ways[page]();
+        if (lab.window().isInLab())
+            QVERIFY(student.hurryUntil([&] { return student.snapshot() && student.snapshot()->guide.ready; }));
+        for (const QString part : {"guide", "picture"}) {
+            if (lab.window().isInLab())
+                lab.page().showPage(part);
+            student.rest();
+            lab.picture(QStringLiteral("phone-%1-%2").arg(page, part));
+            QCOMPARE(findWidgetsBeyondEdge(lab.window()).join(u'\n'), "");
+            QCOMPARE(test::findClippedWidgets(lab.window()).join(u'\n'), "");
+        }
     }
 
     void everyPageFits_data()

@@ -1,18 +1,14 @@
-// Tests that a design survives a kill and "Start over". HALAB_CASES=20 kills the window at that many seeded moments.
+// Tests that a design survives a kill, a second window, another runtime and "Start over". HALAB_CASES=20 kills the
+// window at that many seeded moments.
 
-#include "app/lab_window.h"
-#include "gui/inspector/configuration/configuration_page.h"
-#include "gui/inspector/configuration/file_editor.h"
-#include "gui/shell/clusters/cluster_editing.h"
-#include "gui/shell/clusters/design_drafts.h"
+#include "app/drafts/drafting_window.h"
 #include "host/world.h"
 #include "lab/loading/loader.h"
 #include "oracle/processes.h"
-#include "support/registry.h"
+#include "support/real_time.h"
 
 #include <QDir>
 #include <QPushButton>
-#include <QSignalSpy>
 #include <QTimer>
 
 #include <csignal>
@@ -26,57 +22,7 @@ class DesignDraftsTest : public QObject {
 
     static constexpr int editIntervalMs = 200, lostEditsMax = 2000 / editIntervalMs;
 
-    /// A window with drafts. Edit number N leaves the text "edit-N" in the cluster.
-    struct Designer {
-        test::LabWindow lab;
-        DesignDrafts drafts{lab.window().controller(), lab.page(), lab.window().labOpener(), &lab.window()};
-        ClusterTools& tools = *lab.page().cluster();
-        FileEditor& editor = *lab.page().inspector()->configurationPage()->editor();
-
-        bool showFile()
-        {
-            if (!test::waitFor([&] { return lab.page().snapshot() != nullptr; }))
-                return false;
-            lab.page().select("alertmanager-1");
-            lab.page().inspector()->tabs()->setCurrent("config");
-            return waitForEngine() && test::waitFor([&] { return editor.text().contains("route:"); });
-        }
-        bool open()
-        {
-            lab.window().labOpener().openCluster(
-                clusterFromCounts({.prometheus = 1, .alertmanagers = 1, .targets = 1}));
-            return showFile();
-        }
-        bool waitForEngine()
-        {
-            const auto isDone = std::make_shared<bool>(false);
-            lab.window().controller().fetchDesign(&tools, [isDone](const auto&) { *isDone = true; });
-            return test::waitFor([&] { return *isDone; });
-        }
-        bool edit(int number, bool isTyped)
-        {
-            if (isTyped)
-                editor.replaceText(editor.text() + QString("# edit-%1\n").arg(number));
-            else
-                tools.editing().request({.verb = lab::DesignEdit::rename, .to = "edit-" + std::to_string(number)});
-            return waitForEngine();
-        }
-        bool save(const QString& folder)
-        {
-            if (tools.savedFolder().isEmpty())
-                tools.markSaved(folder); // instead of the file dialog
-            QSignalSpy saved(&tools, &ClusterTools::unsavedWorkResolved);
-            lab.window().labOpener().saveCluster();
-            return saved.wait(test::waitTimeoutMs);
-        }
-        bool restore()
-        {
-            QSignalSpy restored(&tools, &ClusterTools::statusMessage);
-            drafts.findChild<QPushButton*>("restoreDraft")->click();
-            return restored.wait(test::waitTimeoutMs) && showFile();
-        }
-        QString content() { return QString::fromStdString(lab.page().snapshot()->guide.title) + '\n' + editor.text(); }
-    };
+    using Designer = test::DraftingWindow;
 
     static int lastEditIn(const QString& text)
     {
@@ -165,7 +111,7 @@ private Q_SLOTS:
             first.tools.editing().request({.verb = lab::DesignEdit::addNode, .name = "receiver"});
             QVERIFY(waitForDraft());
             QCOMPARE(int(draftFiles().first().permissions() & (QFile::ReadGroup | QFile::ReadOther)), 0);
-            QVERIFY(DraftFile::takeAbandoned().empty()); // its window is still open
+            QVERIFY(DraftFile::findAbandoned(DraftFile::Kind::Cluster).empty()); // its window is still open
         }
         const auto before = loadSaved().value();
         Designer second;
@@ -198,6 +144,35 @@ private Q_SLOTS:
         QVERIFY(draftFiles().isEmpty() && third.drafts.text().isEmpty());
     }
 
+    static void secondWindowCannotDiscardRestoredDraft()
+    {
+        {
+            Designer first;
+            QVERIFY(first.open() && first.edit(1, true) && waitForDraft());
+        }
+        const Designer bystander;
+        Designer owner;
+        QVERIFY(owner.restore());
+        bystander.drafts.findChild<QPushButton*>("discardDraft")->click();
+        confirm();
+        QVERIFY(draftFiles().size() == 1 && bystander.drafts.text().isEmpty());
+    }
+
+    static void keepsChangesInAnotherRuntime()
+    {
+        Designer designer;
+        QVERIFY(
+            designer.open() && designer.save(dataPath("saved")) && designer.edit(1, false) && designer.edit(2, true));
+        QSignalSpy restored(&designer.tools, &ClusterTools::statusMessage);
+        designer.lab.page().changeWorld("loopback");
+        QVERIFY(restored.wait(test::waitTimeoutMs) && designer.showFile());
+        QCOMPARE(designer.lab.page().snapshot()->runtime, "loopback");
+        QVERIFY(designer.content().startsWith("edit-1") && lastEditIn(designer.content()) == 2);
+        QCOMPARE(draftFiles().size(), 1);
+        QVERIFY(designer.save({}) && draftFiles().isEmpty());
+        QCOMPARE(loadSaved().value().title, "edit-1");
+    }
+
     static void startOverReturnsToSavedState()
     {
         Designer designer;
@@ -212,5 +187,5 @@ private Q_SLOTS:
     }
 };
 
-HALAB_TEST(DesignDraftsTest, "design_drafts")
+HALAB_REAL_TIME_TEST(DesignDraftsTest, "design_drafts")
 #include "design_drafts_test.moc"

@@ -258,6 +258,7 @@ private Q_SLOTS:
         m_student->click(m_student->find("showAllFailures"));
         const DrillUpdate& table = m_lab->window().drill().page()->lastUpdate();
         QVERIFY(table.isFinished && table.result.report.isBrief); // nothing is simulated again
+        const auto scenario = table.scenario;
         QCOMPARE(m_student->find<WrapLabel>("drillHeadline")->text(), sentence);
         m_student->key(Qt::Key_Escape);
 
@@ -265,6 +266,13 @@ private Q_SLOTS:
         QVERIFY(showsLink("prometheus-1", "alertmanager-2", LinkLayer::Alert));
         QVERIFY(reachesVerdict());
         QVERIFY2(liveVerdict().verdict().tone == drill::VerdictTone::Good, liveVerdict().verdict().sentence.c_str());
+
+        m_student->key(Qt::Key_Z, Qt::ControlModifier);
+        QVERIFY(showsLink("prometheus-1", "alertmanager-2", LinkLayer::Alert, false));
+        QVERIFY(reachesVerdict());
+        m_student->click(m_student->find("showAllFailures"));
+        QVERIFY(m_lab->window().drill().page()->lastUpdate().scenario == scenario); // Undo simulates nothing again
+        QCOMPARE(m_student->find<WrapLabel>("drillHeadline")->text(), sentence);
     }
 
     void editClearsMarksAndWatchShowsTheDuplicate()

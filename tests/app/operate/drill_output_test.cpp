@@ -39,7 +39,7 @@ class DrillOutputTest : public QObject {
             .runsDone = 1};
         row.cells.front() = {.verdict = DrillCell::Verdict::Broken, .text = "lost", .findingIndex = 0};
         const SourceLocation location{.file = name + ".yml", .line = 8};
-        const rootcause::DrillRepair repair{.edits = {},
+        const verdict::DrillRepair repair{.edits = {},
             .changedLines = {{.location = location, .before = {name}, .after = {name}}},
             .isEffective = true,
             .resultText = name};
@@ -108,7 +108,7 @@ private Q_SLOTS:
         cause.repair->changedLines.resize(9, cause.repair->changedLines.front());
         output.result.report.assumptions.resize(40, "Assumed.");
         output.result.report.deliveries.resize(40, output.result.report.deliveries.front());
-        const QString text = QString::fromUtf8(render(output, "text")), finding = text.section("\n\n", 3, 3);
+        const QString text = QString::fromUtf8(render(output, "text")), finding = text.section("\n\n", -2, -2);
         QVERIFY2(finding.contains("Helps:") && finding.contains("[truthful:kill:a]") && finding.count('\n') < 13,
             qPrintable(text));
         for (const QString& line : text.split('\n'))

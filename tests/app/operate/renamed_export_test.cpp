@@ -1,6 +1,6 @@
 // Tests that hand edits of an export follow a renamed machine.
 
-#include "common/export_folder.h"
+#include "common/output/export_folder.h"
 #include "convert/design_deployment.h"
 #include "export/target.h"
 #include "support/design_texts.h"

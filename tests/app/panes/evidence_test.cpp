@@ -276,7 +276,7 @@ private Q_SLOTS:
         QVERIFY(student.waitFor([&] {
             const auto* card = view->state().findCard("webhook");
             return card && card->phone && std::ranges::any_of(card->phone->recentNotifications, [](const auto& entry) {
-                return explain::isUnwanted(entry.kind);
+                return tracking::isUnwanted(entry.kind);
             });
         }));
         const auto* page = lab.page().run()->whyPage();

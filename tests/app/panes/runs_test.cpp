@@ -1,23 +1,18 @@
-// Tests branching a simulated lab in the real window: fast-forwarding, continuing from a past moment, and comparing
-// both runs.
+// Tests branching a simulated lab in the real window: fast-forwarding, and continuing from a past moment.
 
 #include "app/lab_window.h"
-#include "app/panes/runs_page_helpers.h"
 #include "gui/teach/present/presentation_windows.h"
 #include "gui/teach/present/presenter.h"
 #include "gui/teach/present/projector_view.h"
 #include "gui/views/timeline/time_line.h"
-#include "gui/workspace/panes/bottom_pane.h"
 #include "gui/workspace/panes/rewind_controller.h"
 #include "gui/workspace/recordings/recording_page.h"
 #include "gui/workspace/runs/branch_controller.h"
-#include "gui/workspace/runs/runs_page.h"
 #include "host/vocabulary.h"
 #include "support/registry.h"
 
-#include <QLabel>
+#include <QMessageBox>
 #include <QPushButton>
-#include <QTableWidget>
 #include <QTemporaryDir>
 
 #include <algorithm>
@@ -45,61 +40,32 @@ private Q_SLOTS:
         m_lab.reset();
     }
 
-    void branchesNewRunFromPastMoment()
+    void continuesFromPastMomentAfterConfirmation()
     {
         openLab();
-        const auto stopped = runToFirstNotification();
-        auto* page = m_lab->page().branching()->page();
-        QCOMPARE(m_lab->page().branching()->runs().count(), 1);
-        const auto before = stopped - std::chrono::seconds{1};
+        const auto before = runToFirstNotification() - std::chrono::seconds{1};
         movePlayheadTo(before);
-        m_lab->page().bottomPane()->showPage(QStringLiteral("runs"));
         m_student->key(Qt::Key_G, Qt::ControlModifier);
-        QVERIFY(m_student->waitFor([&] { return isRestoredAt(before) || showsInvalidComparison(); }));
-        QVERIFY2(!showsInvalidComparison(), qPrintable(comparisonText()));
-        QVERIFY2(comparisonText().contains(QStringLiteral("are the same so far")), qPrintable(comparisonText()));
+        auto* question = m_lab->window().findChild<QMessageBox*>(QStringLiteral("question"));
+        QVERIFY(question);
+        QCOMPARE(stateOf("prometheus-2"), lab::NodeState::Stopped);
+        test::saveScreenshot(*question, QStringLiteral("runs-question"));
+        m_student->click(question->findChild<QPushButton*>(QStringLiteral("yes")));
+        QVERIFY2(m_student->waitFor([&] { return isRestoredAt(before); }), m_student->story());
         QCOMPARE(stateOf("prometheus-2"), lab::NodeState::Running);
         QVERIFY(m_lab->window().controller().isPaused());
         QVERIFY(m_student->find(QStringLiteral("goOn")));
+        QVERIFY(!m_lab->page().branching()->continuesRecording());
         m_lab->pictures(QStringLiteral("runs-back"));
 
-        // This time, partition the Alertmanagers first and stop the other Prometheus.
-        m_lab->window().controller().perform(
-            {.fault = "partition", .node = "alertmanager-1", .otherNode = "alertmanager-2"});
+        // This time, stop the other Prometheus.
         m_lab->window().controller().perform({.fault = "stop", .node = "prometheus-1", .otherNode = {}});
         m_lab->window().controller().runUntil(lab::RunUntil::Notification);
         QVERIFY(m_student->waitFor([&] { return isPausedAtNotification(); }));
-        m_lab->window().controller().runUntil(lab::RunUntil::Notification);
-        QVERIFY(m_student->waitFor([&] { return isPausedAtNotification(); }));
-        m_student->key(Qt::Key_5, Qt::ControlModifier);
-        QCOMPARE(m_lab->page().bottomPane()->currentPage(), QStringLiteral("runs"));
-        QVERIFY(m_student->waitFor([&] { return page->differenceTable()->rowCount() > 1; }));
-        QCOMPARE(page->runTable()->rowCount(), 2);
-        QVERIFY2(comparisonText().contains(QStringLiteral("are the same until")) &&
-                comparisonText().contains(QStringLiteral("link")),
-            qPrintable(comparisonText()));
-        m_lab->pictures(QStringLiteral("runs-two"));
-        m_lab->window().resize(1024, 640);
-        m_lab->pictures(QStringLiteral("runs-two-small"));
-        m_lab->window().resize(1440, 900);
-
-        // The first run is unchanged.
-        page->selectRun(0);
-        m_student->click(m_student->find<QPushButton>(QStringLiteral("showRun")));
-        QVERIFY(m_student->waitFor([&] {
-            return m_student->snapshot() && !m_student->snapshot()->guide.isCatchingUp() &&
-                m_lab->page().branching()->runs().current() == 0 && stateOf("prometheus-2") == lab::NodeState::Stopped;
-        }));
-        QCOMPARE(stateOf("prometheus-1"), lab::NodeState::Running);
-        const auto& marks = m_lab->page().branching()->runs().at(0).marks;
-        QVERIFY(std::ranges::any_of(marks, [&](const RunMark& mark) { return mark.at == stopped; }));
-        QVERIFY(m_lab->window().controller().isPaused());
-        m_lab->window().controller().setPaused(false);
-        const auto now = m_student->snapshot()->now;
-        QVERIFY(m_student->waitFor([&] { return m_student->snapshot()->now > now + std::chrono::seconds{1}; }));
+        QVERIFY(m_student->waitFor([&] { return stateOf("prometheus-1") == lab::NodeState::Stopped; }));
+        QCOMPARE(stateOf("prometheus-2"), lab::NodeState::Running);
     }
 
-    /// Continuing from the middle of a recording starts a second run. The recorded run stays in the list of runs.
     void continuesRecordedRun()
     {
         openLab();
@@ -119,17 +85,11 @@ private Q_SLOTS:
         recording->panes()->rewind()->playhead().goTo(before);
         m_lab->picture(QStringLiteral("runs-recording"));
         m_student->click(m_student->find<QPushButton>(QStringLiteral("goOnFromHere")));
-        const auto& runs = m_lab->page().branching()->runs();
         QVERIFY2(m_student->waitFor([&] {
-            return m_lab->page().isVisible() && runs.count() == 2 && runs.restoreState() == Runs::RestoreState::Ready &&
-                isRestoredAt(before);
+            return m_lab->page().isVisible() && m_lab->page().branching()->continuesRecording() && isRestoredAt(before);
         }),
             m_student->story());
         QCOMPARE(stateOf("prometheus-2"), lab::NodeState::Running);
-        QCOMPARE(runs.at(0).name, QStringLiteral("Recording"));
-        QVERIFY(runs.at(0).end > stopped);
-        m_lab->page().bottomPane()->showPage(QStringLiteral("runs"));
-        QVERIFY2(comparisonText().contains(QStringLiteral("are the same so far")), qPrintable(comparisonText()));
         m_lab->picture(QStringLiteral("runs-recording-goes-on"));
 
         m_student->key(Qt::Key_F5); // a presentation can start from this point
@@ -159,15 +119,10 @@ private:
         controller.perform({.fault = "stop", .node = "prometheus-2", .otherNode = {}});
         controller.runUntil(lab::RunUntil::Notification);
         [&] { QVERIFY(m_student->waitFor([&] { return isPausedAtNotification(); })); }();
-        const auto& marks = m_lab->page().branching()->runs().at(0).marks;
-        const auto stop = std::ranges::find_if(marks, [](const RunMark& mark) {
-            return mark.kind == RunMark::Kind::Fault && mark.text.startsWith(QStringLiteral("prometheus-2"));
-        });
-        return stop == marks.end() ? zeroTime : stop->at;
+        [&] { QVERIFY(m_student->waitFor([&] { return stateOf("prometheus-2") == lab::NodeState::Stopped; })); }();
+        const auto snapshot = m_student->snapshot();
+        return std::ranges::find(snapshot->nodes, "prometheus-2", &lab::NodeView::name)->stateSince;
     }
-
-    QString comparisonText() { return test::runComparisonText(*m_student); }
-    bool showsInvalidComparison() { return test::showsInvalidRunComparison(*m_student); }
 
     bool isPausedAtNotification()
     {
@@ -185,6 +140,8 @@ private:
     lab::NodeState stateOf(const std::string& node) const
     {
         const auto snapshot = m_student->snapshot();
+        if (!snapshot)
+            return lab::NodeState::Failed;
         const auto found = std::ranges::find(snapshot->nodes, node, &lab::NodeView::name);
         return found == snapshot->nodes.end() ? lab::NodeState::Failed : found->state;
     }

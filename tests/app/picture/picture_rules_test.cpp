@@ -15,6 +15,7 @@
 #include "support/registry.h"
 #include "support/shared_drill_runs.h"
 #include "support/sweep.h"
+#include "tracking/group_key.h"
 
 #include <QImage>
 #include <QPainter>
@@ -87,7 +88,7 @@ private:
             else if (event.kind == kind::nodeStarted)
                 m_settledAt.erase(event.node);
             if (event.kind == kind::groupCreated || event.kind == kind::groupFlush)
-                m_groupKeys[event.node].insert(lab::formatGroupLabels(event.fieldText("group")));
+                m_groupKeys[event.node].insert(tracking::formatGroupLabels(event.fieldText("group")));
         }
     }
 

@@ -5,6 +5,7 @@
 #include "app/sample_snapshot.h"
 #include "base/rfc3339.h"
 #include "common/node_state/alert_tokens.h"
+#include "common/node_state/phone_state.h"
 #include "common/node_state/remote_write_history.h"
 #include "common/node_state/state_history.h"
 #include "common/node_state/state_texts.h"
@@ -75,6 +76,16 @@ class StateHistoryTest : public QObject {
         for (const auto& event : events)
             history.add(event);
         return history;
+    }
+
+    static tracking::AlertingModel buildModel(const Events& events)
+    {
+        return buildHistory<tracking::AlertingModel>(events);
+    }
+
+    static PhoneState phoneAt(const tracking::AlertingModel& model, double second, bool expectsHeartbeat)
+    {
+        return makePhoneState(model.notifications(), "hook", timeAt(second), expectsHeartbeat);
     }
 
     /// Formats a chart of recent scrapes as text, from left to right, e.g. "ooxx|o". 'o' is a successful scrape, 'x' a
@@ -189,7 +200,7 @@ private Q_SLOTS:
     void classifiesLastNotification()
     {
         QFETCH(const Events, events);
-        const auto phone = buildHistory<PhoneHistory>(events).at("hook", timeAt(60), false);
+        const auto phone = phoneAt(buildModel(events), 60, false);
         QVERIFY(!phone.recentNotifications.empty());
         QTEST(int(phone.recentNotifications.front().kind), "mark");
         QCOMPARE(phone.receivedCount, int(std::ranges::count(events, kind::notificationReceived, &Event::kind)));
@@ -197,7 +208,7 @@ private Q_SLOTS:
 
     void resolvedAlertsDoNotHideFiringOne()
     {
-        const auto history = buildHistory<AlertHistory>({alertEvent(0, "p", kind::alertFiring),
+        const auto history = buildModel({alertEvent(0, "p", kind::alertFiring),
             alertEvent(5, "p", kind::alertResolved, "2"), alertEvent(6, "p", kind::alertResolved, "3")});
         const auto tokens = makeAlertTokens({{"p", history.alertsAt("p", timeAt(9))}}, timeAt(9), timeAt(2)).at("p");
         QCOMPARE(tokens.size(), std::size_t{3});
@@ -209,17 +220,16 @@ private Q_SLOTS:
         const auto validFor = [](double second, const char* eventKind, double duration) {
             return withField(alertEvent(second, "a", eventKind), "valid_for", duration);
         };
-        const auto history = buildHistory<AlertHistory>({validFor(0, kind::alertReceived, 60),
-            validFor(1, kind::alertReceived, 8), validFor(1, kind::alertMerged, 59)});
+        const auto history = buildModel({validFor(0, kind::alertReceived, 60), validFor(1, kind::alertReceived, 8),
+            validFor(1, kind::alertMerged, 59)});
         QVERIFY(!history.alertsAt("a", timeAt(59)).at(0).isResolved);
         QVERIFY(history.alertsAt("a", timeAt(61)).at(0).isResolved);
     }
 
     void lateMergeDoesNotReviveExpiredAlert()
     {
-        const auto history =
-            buildHistory<AlertHistory>({withField(alertEvent(0, "a", kind::alertReceived), "valid_for", 8.0),
-                withField(alertEvent(10, "a", kind::alertMerged), "valid_for", 0.0)});
+        const auto history = buildModel({withField(alertEvent(0, "a", kind::alertReceived), "valid_for", 8.0),
+            withField(alertEvent(10, "a", kind::alertMerged), "valid_for", 0.0)});
         QVERIFY(history.alertsAt("a", timeAt(9)).at(0).isResolved);
     }
 
@@ -265,14 +275,14 @@ private Q_SLOTS:
         const auto fails = [](double second, const char* node) {
             return makeEvent(second, node, kind::notificationFailed, {{"to", "hook"}});
         };
-        const auto history = buildHistory<PhoneHistory>({fails(1, "a"), receivedEvent(2, "a", "firing"), fails(3, "a"),
-            fails(4, "b"), fails(5, "a"), fails(6, "a")});
+        const auto history = buildModel({fails(1, "a"), receivedEvent(2, "a", "firing"), fails(3, "a"), fails(4, "b"),
+            fails(5, "a"), fails(6, "a")});
         QStringList calls;
-        for (const auto& call : history.at("hook", timeAt(9), false).recentNotifications)
+        for (const auto& call : phoneAt(history, 9, false).recentNotifications)
             calls << StateText::notificationKind(call, {.labStartTime = timeAt(0)});
         QCOMPARE(
             calls.join(u'|'), QStringLiteral("failed 3× · 00:06|failed 1× · 00:04|firing · 00:02|failed 1× · 00:01"));
-        QVERIFY(history.at("hook", timeAt(3), false).isRinging && !history.at("hook", timeAt(6), false).isRinging);
+        QVERIFY(phoneAt(history, 3, false).isRinging && !phoneAt(history, 6, false).isRinging);
     }
 
     void reportsHeartbeatMissingAfterTwoIntervals()
@@ -280,11 +290,11 @@ private Q_SLOTS:
         Events events;
         for (const double second : {0, 4, 8, 40})
             events.push_back(receivedEvent(second, "a", "firing", "repeat interval elapsed"));
-        const auto history = buildHistory<PhoneHistory>(events);
-        QVERIFY(isZero(history.at("hook", timeAt(15), true).silentSince));
-        QVERIFY(history.at("hook", timeAt(17), true).silentSince == timeAt(8));
-        QVERIFY(isZero(history.at("hook", timeAt(17), false).silentSince));
-        QVERIFY(isZero(history.at("hook", timeAt(41), true).silentSince));
+        const auto history = buildModel(events);
+        QVERIFY(isZero(phoneAt(history, 15, true).silentSince));
+        QVERIFY(phoneAt(history, 17, true).silentSince == timeAt(8));
+        QVERIFY(isZero(phoneAt(history, 17, false).silentSince));
+        QVERIFY(isZero(phoneAt(history, 41, true).silentSince));
     }
 
     /// Prometheus p is stopped for 34 s. In that time, two scrapes by Prometheus q fail. Ten minutes later, the sample
@@ -313,7 +323,7 @@ private Q_SLOTS:
 
     void doesNotClaimLogIsEmptyAfterRestart()
     {
-        const auto history = buildHistory<GossipHistory>({makeEvent(0, "b", kind::nodeStarted),
+        const auto history = buildHistory<tracking::GossipHistory>({makeEvent(0, "b", kind::nodeStarted),
             receivedEvent(1, "a", "firing"), groupEvent(2, "b", kind::nflogMerged),
             groupEvent(10, "b", kind::nflogLogged, 0), makeEvent(20, "b", kind::nodeStarted),
             makeEvent(29, "b", kind::nodeWiped), makeEvent(30, "b", kind::nodeStarted)});
@@ -334,9 +344,9 @@ private Q_SLOTS:
     void expiresSilenceAndUsesNodeCountAfterRestart()
     {
         const auto history =
-            buildHistory<GossipHistory>({makeEvent(1, "a", kind::silenceCreated,
-                                             {{"id", "1"}, {"matchers", "{a=\"b\"}"}, {"state", "active"},
-                                                 {"ends", formatRfc3339Milli(timeAt(10))}}),
+            buildHistory<tracking::GossipHistory>({makeEvent(1, "a", kind::silenceCreated,
+                                                       {{"id", "1"}, {"matchers", "{a=\"b\"}"}, {"state", "active"},
+                                                           {"ends", formatRfc3339Milli(timeAt(10))}}),
                 makeEvent(20, "a", kind::nodeStarted)});
         auto node = test::sampleNode("a", lab::NodeKind::Alertmanager, lab::NodeState::Running, "");
         QCOMPARE(StateText::recordTitle(*history.silences(node, timeAt(9)).newest), QStringLiteral("a=\"b\""));
@@ -352,11 +362,11 @@ private Q_SLOTS:
         const auto merged = [](const char* id, const char* state) {
             return makeEvent(1, "a", kind::silenceMerged, {{"id", id}, {"state", state}, {"from", "b"}});
         };
-        const auto history = buildHistory<GossipHistory>({merged("1", "active"), merged("2", "expired")});
+        const auto history = buildHistory<tracking::GossipHistory>({merged("1", "active"), merged("2", "expired")});
         QCOMPARE(history.recentArrival("a", true, timeAt(2)).value().state, StoredRecord::State::Active);
         auto ofOtherMessage = merged("2", "expired");
         ofOtherMessage.cause = 7;
-        const auto separate = buildHistory<GossipHistory>({merged("1", "active"), ofOtherMessage});
+        const auto separate = buildHistory<tracking::GossipHistory>({merged("1", "active"), ofOtherMessage});
         QCOMPARE(separate.recentArrival("a", true, timeAt(2)).value().state, StoredRecord::State::Expired);
     }
 
@@ -386,7 +396,7 @@ private Q_SLOTS:
             return makeEvent(
                 second, "a", kind::gossipSend, {{"to", "b"}, {"message", message}, {"transport", transport}});
         };
-        const auto history = buildHistory<GossipHistory>({gossip(0, "nflog", "udp"), link(1, true),
+        const auto history = buildHistory<tracking::GossipHistory>({gossip(0, "nflog", "udp"), link(1, true),
             gossip(2, "ping", "udp"), gossip(2, "nflog", "tcp"), gossip(4, "nflog", "udp"), link(6, false),
             gossip(7, "nflog", "udp"), link(9, true), gossip(10, "silence", "udp")});
         QVERIFY(history.lostGossip(timeAt(3)).empty());

@@ -2,11 +2,11 @@
 
 #include "app/lab_window.h"
 #include "base/compression.h"
-#include "common/user_labs.h"
+#include "common/labs/user_labs.h"
 #include "gui/learn/course/lab_list.h"
 #include "gui/teach/classroom/answer_card.h"
-#include "gui/teach/classroom/class_backup.h"
 #include "gui/teach/classroom/class_documents.h"
+#include "gui/teach/classroom/class_draft.h"
 #include "gui/teach/classroom/class_host.h"
 #include "gui/teach/classroom/class_lab_package.h"
 #include "gui/teach/classroom/class_page.h"
@@ -14,15 +14,19 @@
 #include "gui/teach/classroom/student/class_strip.h"
 #include "gui/teach/classroom/student/student_session.h"
 #include "gui/teach/classroom/web_build_notice.h"
+#include "lab/loading/lab_bundle.h"
 #include "support/incidents.h"
 #include "support/real_time.h"
 #include "support/teachers_lab.h"
 
 #include <QDialog>
+#include <QDir>
+#include <QFile>
 #include <QFileInfo>
 #include <QLineEdit>
 #include <QPushButton>
 #include <QRandomGenerator>
+#include <QScopedValueRollback>
 #include <QSpinBox>
 #include <QTemporaryDir>
 
@@ -217,7 +221,7 @@ private Q_SLOTS:
         QVERIFY2(next().startsWith(u"Next: Our new pager"), qPrintable(next()));
     }
 
-    void reportsUnsendableLabsAndSecrets_data()
+    void reportsUnsendableLabsAndRemovesSecrets_data()
     {
         QTest::addColumn<QByteArray>("runtimes");
         QTest::addColumn<QByteArray>("extraConfig");
@@ -230,14 +234,14 @@ private Q_SLOTS:
         addRow("sockets", {}, "real sockets", false, "loopback");
         addRow("programs", {}, "real sockets or programs", false, "binaries");
         addRow("a mistake", {}, "unknown runtime", false, "nowhere");
-        addRow("a password", "global: {smtp_auth_password: hunter2}\n", "secret: am.yml:5");
-        addRow("in a comment", "\n# routing_key: 'hunter2'\n", "secret: am.yml:6");
-        addRow("in an address", "# http://me:hunter2@webhook:8080/\n", "secret");
-        addRow("an address", "global: {slack_api_url: 'https://hooks.chat.example/T0/hunter2'}\n", "secret");
+        addRow("a password", "global: {smtp_auth_password: hunter2}\n", "");
+        addRow("in a comment", "\n# routing_key: 'hunter2'\n", "");
+        addRow("in an address", "# http://me:hunter2@webhook:8080/\n", "");
+        addRow("an address", "global: {slack_api_url: 'https://hooks.chat.example/T0/hunter2'}\n", "");
         addRow("the file of one", "global: {smtp_auth_password_file: /run/password}\n", "");
         addRow("a node of the lab", "global: {slack_api_url: 'http://webhook:8080/webhook/slack'}\n", "");
     }
-    void reportsUnsendableLabsAndSecrets()
+    void reportsUnsendableLabsAndRemovesSecrets()
     {
         QFETCH(QByteArray, runtimes);
         QFETCH(QByteArray, extraConfig);
@@ -247,8 +251,9 @@ private Q_SLOTS:
         const auto package = packLabForClass(customLabFolder());
         QVERIFY2(package.problem.contains(expectedText) && package.problem.isEmpty() == expectedText.isEmpty(),
             qPrintable(package.problem));
-        QVERIFY(!package.problem.contains(u"hunter2"));
-        QTEST(!package.bytes.empty(), "isPossible");
+        const auto sent = lab::LabBundle::fromBytes(package.bytes);
+        QTEST(sent.has_value(), "isPossible");
+        QVERIFY(!sent || sent->files().at("am.yml").find("hunter2") == std::string::npos);
     }
 
     void rejectsOversizedLab()
@@ -274,13 +279,14 @@ private Q_SLOTS:
             QCOMPARE(packLabForClass(lab.folder).problem, QString());
     }
 
-    /// The teacher is warned about a secret in the lab before the class opens. The class page counts the students who
+    /// The teacher hears that a lab cannot be sent before the class opens. The class page counts the students who
     /// have not opened the lab. The teacher can return to the class from the start page, even after a crash.
     void showsTeacherWarningsAndClassStatus()
     {
-        QVERIFY(test::writeTeachersLab(
-            customLabFolder(), test::teachersLabYaml(), "global: {smtp_auth_password: hunter2}\n"));
-        std::string savedClass;
+        // A secret that is also the name of a label cannot be removed.
+        QVERIFY(test::writeTeachersLab(customLabFolder(), test::teachersLabYaml(),
+            "global: {smtp_auth_password: xQ7hushZ1}\ninhibit_rules: [{source_match: {xQ7hushZ1: a}}]\n"));
+        const QString draftsFolder = qEnvironmentVariable("XDG_DATA_HOME") + "/halab/drafts/";
         SocketAddress address;
         {
             LabWindow teacherWindow, studentWindow({390, 844});
@@ -288,17 +294,18 @@ private Q_SLOTS:
             teacherWindow.window().openFolder(customLabFolder(), {});
             press(teacher, "open");
             teacherWindow.window().teaching().openClass();
-            QVERIFY(teacher.find(QStringLiteral("sendAnyway")));
-            test::saveScreenshot(*teacher.find(QStringLiteral("sendAnyway"))->window(), QStringLiteral("class-secret"));
+            QVERIFY(teacher.find(QStringLiteral("withoutSending")));
+            test::saveScreenshot(
+                *teacher.find(QStringLiteral("withoutSending"))->window(), QStringLiteral("class-secret"));
             press(teacher, "withoutSending");
             confirmOpenClassDialog(teacher);
             auto& desk = *teacherWindow.window().teaching().classHost();
             QVERIFY(desk.roster().task().labDigest.empty());
             join(studentWindow, desk, "Maximiliane von Hohenstein");
-            const auto oldClient = desk.roster().join({.name = "Old"}, desk.now());
+            const auto idleClient = desk.roster().join({.name = "Idle"}, desk.now());
             const auto& page = *teacherWindow.window().teaching().page();
             QVERIFY(student.waitFor([&] {
-                (void)desk.roster().report({.ticket = oldClient->ticket}, desk.now());
+                (void)desk.roster().report({.ticket = idleClient->ticket}, desk.now());
                 return page.status().contains(u"not opened: 2");
             }));
             teacherWindow.picture(QStringLiteral("class-not-opened"));
@@ -317,23 +324,23 @@ private Q_SLOTS:
             teacherWindow.window().goHome();
             QVERIFY(labelText(teacher, "deskState").startsWith(u"Your class is open"));
             teacherWindow.picture(QStringLiteral("class-open-at-home"));
-            savedClass = classroom::serializeClass(desk.roster(), desk.now());
-            ClassBackup::save(savedClass);
-            QVERIFY2(
-                !ClassBackup::loadInterrupted(), "a second window takes no running class for one that has crashed");
+            QVERIFY2(!InterruptedClass::find(), "a second window takes no running class for one that has crashed");
             press(teacher, "backToOwnClass");
             QVERIFY(page.isVisible());
             address = desk.address();
+            QVERIFY(test::waitFor([&] { return QDir(draftsFolder).entryList({"*.class-draft"}).size() == 1; }));
+            const auto draft = draftsFolder + QDir(draftsFolder).entryList({"*.class-draft"}).first();
+            QVERIFY(QFile::copy(draft, draftsFolder + "interrupted.class-draft"));
             desk.close();
             QVERIFY(student.waitFor([&] { return labelText(student, "classNotice").contains(u"Keep working"); }));
         }
-        ClassBackup::save(savedClass);
+        const QScopedValueRollback offers(LabWindow::offersInterruptedClasses, true);
         LabWindow teacherWindow;
         Student teacher(teacherWindow.window());
         QVERIFY(labelText(teacher, "deskState").contains(u"was interrupted"));
         teacherWindow.pictures(QStringLiteral("class-interrupted"));
         press(teacher, "backToOwnClass");
-        press(teacher, "sendAnyway");
+        press(teacher, "withoutSending");
         press(teacher, "openClassNow");
         const auto& desk = *teacherWindow.window().teaching().classHost();
         QVERIFY(desk.address() == address && desk.roster().seats().size() == 2);

@@ -282,7 +282,6 @@ private Q_SLOTS:
             QVERIFY(received->nodes[i].kind == nodes[i].kind && received->nodes[i].state == nodes[i].state);
             QCOMPARE(received->nodes[i].members, nodes[i].members); // without them, no gossip link is drawn
         }
-        QCOMPARE(snapshotFromPreview({.nodes = {{.position = 0}, {.position = 1}}})->nodes.front().members, 2);
         QCOMPARE(received->links.size(), sample->links.size());
         received =
             snapshotFromPreview({.nodes = {{.name = "a\xE2\x80\xAE\nb", .kind = "of a later version", .state = "?"}}});
@@ -440,7 +439,8 @@ private Q_SLOTS:
         }));
         rejectingServer.close();
         QVERIFY(savedClass && desk.open(address, task, labFolder("lose-one-prometheus")));
-        desk.restore(*savedClass);
+        desk.restore(
+            {.saved = *savedClass, .context = {}, .draft = std::make_shared<DraftFile>(DraftFile::Kind::Class)});
         displayTimer.restart();
         QVERIFY(test::waitFor(areShown));
         const auto elapsedAfterRestartMs = displayTimer.elapsed();

@@ -4,8 +4,8 @@
 #include "app/lab_window.h"
 #include "gui/shell/course_day.h"
 #include "gui/teach/classroom/certificate_dialog.h"
-#include "gui/teach/classroom/class_backup.h"
 #include "gui/teach/classroom/class_documents.h"
+#include "gui/teach/classroom/class_draft.h"
 #include "gui/teach/classroom/class_host.h"
 #include "gui/teach/classroom/class_page.h"
 #include "gui/teach/classroom/class_workbook.h"
@@ -26,6 +26,7 @@
 #include <QMessageBox>
 #include <QProcess>
 #include <QPushButton>
+#include <QSignalSpy>
 #include <QStandardPaths>
 #include <QTableView>
 #include <QTemporaryDir>
@@ -363,24 +364,26 @@ private Q_SLOTS:
         lab.window().teaching().studentSession()->leave();
     }
 
-    /// An open class is backed up automatically, and another ClassHost can restore the backup, as after a crash. The
-    /// backup is ignored on the next day, and is deleted when the class is closed.
-    void storesClassBackupUntilClosed()
+    /// The draft of a class outlasts its ClassHost, and is deleted when the continued class is closed.
+    void keepsClassDraftUntilClosed()
     {
-        const auto now = fromUnixMilliseconds(QDateTime::currentMSecsSinceEpoch());
-        ClassHost desk;
-        openClass(desk, "silence-sync");
-        course_day::addSampleStudents(desk.roster(), desk.now(), 3);
-        QVERIFY(test::waitFor([&] { return ClassBackup::load(now + 1min).has_value(); }));
-        const auto savedClass = ClassBackup::load(now + 1min);
-        QCOMPARE(savedClass->seats.size(), std::size_t{3});
-        QVERIFY2(!ClassBackup::load(now + 24h), "another day is another class");
+        QDir(qEnvironmentVariable("XDG_DATA_HOME") + "/halab/drafts").removeRecursively();
+        std::string workbook;
+        {
+            ClassHost desk;
+            openClass(desk, "silence-sync");
+            course_day::addSampleStudents(desk.roster(), desk.now(), 3);
+            QVERIFY(QSignalSpy(&desk, &ClassHost::changed).wait(test::waitTimeoutMs));
+            workbook = classWorkbook(desk.roster(), desk.lessons());
+        }
+        const auto interrupted = InterruptedClass::find();
+        QVERIFY(interrupted && interrupted->draft->claim());
         ClassHost next;
         openClass(next, "silence-sync");
-        next.restore(*savedClass);
-        QCOMPARE(classWorkbook(next.roster(), next.lessons()), classWorkbook(desk.roster(), desk.lessons()));
-        desk.close();
-        QVERIFY(!ClassBackup::load(now + 1min));
+        next.restore(*interrupted);
+        QCOMPARE(classWorkbook(next.roster(), next.lessons()), workbook);
+        next.close();
+        QVERIFY(!InterruptedClass::find() && !interrupted->draft->writtenAt().isValid());
     }
 
     void exportsResultsAsXlsxAndCsv()
@@ -401,7 +404,7 @@ private Q_SLOTS:
         QCOMPARE(QString::fromStdString(parts.at("xl/worksheets/sheet2.xml")).count(QStringLiteral("<row ")), 4);
         QVERIFY(parts.at("xl/worksheets/sheet3.xml").find("How many notifications") != std::string::npos);
         QFile csvFile(folder.filePath(QStringLiteral("class.csv")));
-        QVERIFY(csvFile.open(QIODevice::ReadOnly) && csvFile.readLine().startsWith("seat,name,exercise,"));
+        QVERIFY(csvFile.open(QIODevice::ReadOnly) && csvFile.readLine().startsWith("\xef\xbb\xbfseat,name,exercise,"));
     }
 
     /// Saves one PDF certificate per student and a class report. A half-day certificate must fit on one page. If

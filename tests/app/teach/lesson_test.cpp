@@ -14,6 +14,7 @@
 #include "support/shared_drill_runs.h"
 #include "support/sweep.h"
 
+#include <QRandomGenerator>
 #include <QSignalSpy>
 #include <QStandardPaths>
 
@@ -260,7 +261,38 @@ private Q_SLOTS:
         QCOMPARE(choices(), "11 correct");
     }
 
-    void listsTheMostFrequentNumbersInOrder()
+    void barsAddUpToTheNumberOfVoters()
+    {
+        for (unsigned seed = 0; seed < 200; ++seed) {
+            QRandomGenerator random(seed);
+            const int voterCount = random.bounded(1, 601), largest = random.bounded(1, 601);
+            const auto randomNumber = [&](bool isTime) {
+                const int limit = random.bounded(10) == 0 ? 600 : largest; // some guesses are wild
+                return QString::number(isTime ? random.bounded(10 * limit + 1) / 10.0 : random.bounded(limit + 1));
+            };
+            lab::SceneQuestion question{.id = "n", .isNumber = true, .isTime = seed % 2 == 0, .isCount = seed % 2 == 1};
+            SceneFrame asked{{.scene = {.kind = Kind::Question, .question = question}}};
+            for (int i = 0; i < voterCount; ++i)
+                ++asked.votes[randomNumber(question.isTime)];
+            const auto truth = randomNumber(question.isTime);
+            question.choices = {{.id = truth.toStdString(), .text = {}, .isCorrect = true}};
+            SceneFrame revealed{{.scene = {.kind = Kind::Takeaway, .outcomes = {question}}}};
+            revealed.votes = asked.votes;
+            revealed.outcome = 0;
+            for (const auto* frame : {&asked, &revealed}) {
+                const auto bars = sceneTextsOf(*frame).choices;
+                int sum = 0, markedCount = 0;
+                for (const auto& bar : bars) {
+                    sum += bar.votes;
+                    markedCount += int(bar.isCorrect && bar.text.contains(truth));
+                }
+                QVERIFY2(sum == voterCount && bars.size() <= 9 && markedCount == int(frame == &revealed),
+                    qPrintable(QString::number(seed)));
+            }
+        }
+    }
+
+    void listsFewNumbersInOrder()
     {
         SceneFrame frame{
             {.scene = {.kind = Kind::Question, .question = {.id = "s", .isNumber = true, .isTime = true}}}};

@@ -5,6 +5,7 @@
 #include "gui/inspector/figures/spread_figure.h"
 #include "host/vocabulary.h"
 #include "support/registry.h"
+#include "tracking/gossip_history.h"
 
 #include <QTest>
 
@@ -17,7 +18,7 @@ class SpreadTest : public QObject {
 
     /// A cluster of three Alertmanagers with a synthetic trace. Event times are relative to `start`.
     struct ClusterFixture {
-        SpreadTracker fold;
+        tracking::GossipHistory history;
         lab::Snapshot lab;
         GossipSettingsByNode gossip;
         SpreadEstimateCache theories;
@@ -41,7 +42,7 @@ class SpreadTest : public QObject {
 
         void addEvent(std::chrono::milliseconds at, const char* node, const char* kind, Fields fields = {})
         {
-            fold.add({.id = ++lastEventId,
+            history.add({.id = ++lastEventId,
                 .at = start + at,
                 .node = node,
                 .kind = kind,
@@ -55,11 +56,12 @@ class SpreadTest : public QObject {
                 {{"id", std::string(id)}, {"matchers", std::string("{alertname=\"AppDown\"}")},
                     {"by", std::string("api")}});
         }
+        std::vector<GossipSpread> spreads() const { return history.spreads(Time::max()); }
         // Returns the figure of the latest update, as of `moment` if given.
         SpreadFigure figure(std::optional<std::chrono::milliseconds> moment = {})
         {
             return buildSpreadFigure(
-                fold.spreads().back(), lab, moment ? std::optional(start + *moment) : std::nullopt, gossip, theories);
+                spreads().front(), lab, moment ? std::optional(start + *moment) : std::nullopt, gossip, theories);
         }
     };
 
@@ -153,10 +155,10 @@ private Q_SLOTS:
         fixture.addSilenceEvent(1021ms, "am-1", kind::silenceMerged);
         fixture.addSilenceEvent(5000ms, "am-1", kind::silenceExpired);
         fixture.addSilenceEvent(5100ms, "am-2", kind::silenceMerged);
-        QCOMPARE(fixture.fold.spreads().size(), std::size_t{2});
-        QCOMPARE(fixture.fold.spreads()[0].receipts.size(), std::size_t{2});
-        QCOMPARE(fixture.fold.spreads()[1].updateKind, GossipSpread::UpdateKind::ExpiredSilence);
-        QCOMPARE(fixture.fold.spreads()[1].receipts.back().node, std::string("am-2"));
+        QCOMPARE(fixture.spreads().size(), std::size_t{2});
+        QCOMPARE(fixture.spreads()[1].receipts.size(), std::size_t{2});
+        QCOMPARE(fixture.spreads()[0].updateKind, GossipSpread::UpdateKind::ExpiredSilence);
+        QCOMPARE(fixture.spreads()[0].receipts.back().node, std::string("am-2"));
     }
 
     void tracksNotificationLogEntry()
@@ -166,20 +168,20 @@ private Q_SLOTS:
             {"integration", std::string("webhook[0]")}};
         fixture.addEvent(1000ms, "am-1", kind::nflogLogged, entry);
         fixture.addEvent(1100ms, "am-2", kind::nflogMerged, entry);
-        const auto& spread = fixture.fold.spreads().back();
+        const auto spread = fixture.spreads().front();
         QVERIFY(!spread.isSilence());
-        QCOMPARE(spread.description, QStringLiteral("{alertname=\"AppDown\"} → webhook"));
+        QCOMPARE(spread.description, std::string("{alertname=\"AppDown\"} → webhook"));
         QCOMPARE(spread.receipts.size(), std::size_t{2});
     }
 
     void evictsOldestPropagations()
     {
         ClusterFixture fixture;
-        for (std::size_t i = 0; i < SpreadTracker::spreadsMax + 5; ++i)
+        for (std::size_t i = 0; i < tracking::GossipHistory::changesMax + 5; ++i)
             fixture.addSilenceEvent(
                 std::chrono::milliseconds(i), "am-1", kind::silenceCreated, std::to_string(i).c_str());
-        QCOMPARE(fixture.fold.spreads().size(), SpreadTracker::spreadsMax);
-        QCOMPARE(fixture.fold.spreads().front().id, std::uint64_t{6});
+        QCOMPARE(fixture.spreads().size(), tracking::GossipHistory::changesMax);
+        QCOMPARE(fixture.spreads().back().id(), std::uint64_t{6});
     }
 
     void escapesCsvCells()

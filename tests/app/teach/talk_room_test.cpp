@@ -1,6 +1,7 @@
 // Tests a talk together with its class: the votes of phones and students, and the page "Your turn".
 
 #include "app/teach/voting_room.h"
+#include "gui/teach/classroom/answer_card.h"
 #include "gui/teach/classroom/class_workbook.h"
 #include "gui/teach/classroom/student/ballot_card.h"
 #include "gui/teach/classroom/student/student_session.h"
@@ -126,6 +127,13 @@ private Q_SLOTS:
         QVERIFY(room.frame().scene.kind != lab::Scene::Kind::Question);
         QCOMPARE(room.frame().votes, expected);
         QVERIFY(test::waitFor([&] { return !card.isVisible(); }));
+        QTest::keyClick(&room.projector(), Qt::Key_Escape);
+        room.teaching().openClass();
+        const auto* bars = room.window().findChild<QWidget*>("voteCard")->findChild<AnswerBars*>();
+        QVERIFY(
+            test::waitFor([&] { return std::ranges::count(bars->rows(), true, &AnswerBars::Row::isCorrect) == 1; }));
+        QCOMPARE(bars->rows().at(1).studentCount, 1);
+        test::saveScreenshot(room.window(), "vote-class-page");
     }
 
     static void studentVotesANumber()

@@ -45,24 +45,6 @@ class TalkTest : public QObject {
         }
     }
 
-    /// Returns "title page" for each bookmark, reading each object at the offset that the last xref table gives.
-    static QStringList readBookmarks(const QByteArray& bytes)
-    {
-        const auto pdf = QString::fromLatin1(bytes);
-        const auto pages = pdf.section("/Kids", 1, 1)
-                               .section(']', 0, 0)
-                               .split(QRegularExpression(R"( 0 R|[\s\[])"), Qt::SkipEmptyParts);
-        const auto table = pdf.mid(pdf.section("startxref\n", -1).section('\n', 0, 0).toInt());
-        QStringList out;
-        for (const auto& entry : QRegularExpression(R"((\d+) 1\n(\d{10}) 00000 n)").globalMatch(table)) {
-            const QRegularExpression item('^' + entry.captured(1) + R"( 0 obj\n<</Title <feff(\w+)>.*/Dest \[(\d+))");
-            if (const auto match = item.match(pdf.mid(entry.captured(2).toInt())); match.hasMatch())
-                out << QString::fromLatin1(QByteArray::fromHex(match.captured(1).toLatin1())).remove(QChar(0)) + ' ' +
-                        QString::number(pages.indexOf(match.captured(2)) + 1);
-        }
-        return out;
-    }
-
 private Q_SLOTS:
     void initTestCase()
     {
@@ -199,7 +181,7 @@ private Q_SLOTS:
         QVERIFY(titles.contains("Agenda of day 2"));
     }
 
-    void writesOnePdfWithBookmarksAndNotes()
+    void writesOnePdfWithNotes()
     {
         const QTemporaryDir folder;
         QVERIFY(test::writeTeachersLab(folder.path()));
@@ -215,10 +197,8 @@ private Q_SLOTS:
         QVERIFY2(withNotes.code == 0 && withNotes.err.contains("no font can print U+50000"), withNotes.err.constData());
         QFile file(folder.filePath("a.pdf"));
         QVERIFY(file.open(QIODevice::ReadOnly));
-        const auto pdf = file.readAll();
-        const auto pageCount = pdf.count("/Type /Page\n");
-        QCOMPARE(readBookmarks(pdf).mid(1).join('|'),
-            QString("Agenda 2|Our pager 3|Our pager %1|Thank you %2").arg((pageCount + 3) / 2).arg(pageCount));
+        const auto pageCount = file.readAll().count("/Type /Page\n");
+        QVERIFY(pageCount > 5 && pageCount % 2 == 1); // the title, the agenda, two equal demos and the end
     }
 
     void warnsAboutUnprintableCaption()

@@ -34,10 +34,18 @@ class VotePageTest : public QObject {
         phone.call("Page.reload", {});
         return phone.becomes("!window.isOldPage");
     }
-    static void savePhoneScreenshot(test::Browser& phone, const QString& name)
+    /// Checks that the page fits a laptop and a phone, dark and light, and saves a picture of each.
+    static void verifyLooks(test::Browser& phone, const QString& name)
     {
-        test::writeFile(
-            qEnvironmentVariable("HALAB_SCREENSHOTS", "screenshots") + '/' + name + ".png", phone.screenshot());
+        const auto folder = qEnvironmentVariable("HALAB_SCREENSHOTS", "screenshots");
+        for (const bool isDark : {true, false}) {
+            for (const auto& [width, height] : {std::pair(1366, 768), std::pair(390, 844)}) {
+                phone.setWindow(width, height, isDark);
+                test::writeFile(QString("%1/%2-%3%4.png").arg(folder, name).arg(width).arg(isDark ? "-dark" : ""),
+                    phone.screenshot());
+                QVERIFY2(phone.becomes("document.documentElement.scrollWidth <= innerWidth"), qPrintable(name));
+            }
+        }
     }
 
 private Q_SLOTS:
@@ -58,13 +66,27 @@ private Q_SLOTS:
         const auto showsCaption = [&] { return shows(phone, "h1", labTextAsLine(room.frame().scene.caption)); };
         QVERIFY(showsCaption());
         QVERIFY(room.advanceToVote() && showsCaption() && phone.click("#number"));
+        phone.type("6");
+        QVERIFY(phone.click("#send") && shows(phone, "#refusal", "Enter a whole number from 0 to 5."));
+        verifyLooks(phone, "vote-phone-refused");
+        phone.evaluate("document.getElementById('number').select()");
         phone.type("2");
         QVERIFY(phone.click("#send") && shows(phone, "#status", "Your vote is in"));
+        phone.evaluate("document.getElementById('number').select()");
+        phone.type("3");
+        QVERIFY(shows(phone, "#status", "Your vote is still 2."));
         QVERIFY(reload(phone) && phone.becomes("document.getElementById('number')?.value === '2'"));
         QVERIFY(test::waitFor([&] { return room.status() == "1 of 1 have voted."; }));
         test::saveScreenshot(room.projector(), "vote-number");
         QVERIFY(room.advance() && shows(phone, "#status", "closed"));
         QCOMPARE(room.frame().votes, (QMap<QString, int>{{"2", 1}}));
+
+        room.presenter().back();
+        QVERIFY(room.presenter().isVoteOpen() && shows(phone, "#status", "Your vote is in"));
+        QVERIFY(room.advanceUntil([&] { return room.frame().outcome >= 0; }));
+        QVERIFY(shows(phone, "#results dd.right", "") && shows(phone, "#results dd:last-child", "2"));
+        test::saveScreenshot(room.projector(), "vote-outcome");
+        verifyLooks(phone, "vote-phone-outcome");
 
         const auto offersChoices = [&] {
             return room.presenter().isVoteOpen() && !room.frame().scene.question.isNumber;
@@ -73,16 +95,27 @@ private Q_SLOTS:
         const auto choice = room.frame().scene.question.choices.at(1);
         QVERIFY(phone.click("#choices button:nth-child(2)") && shows(phone, "#status", "Your vote is in"));
         QVERIFY(reload(phone) && shows(phone, "[aria-pressed=true]", choice.text.c_str()));
-        QVERIFY(phone.evaluate("document.documentElement.scrollWidth <= innerWidth").toBool());
         auto& audience = room.host().roster().audience();
         for (int i = 0; i < 28; ++i)
             audience.cast(std::to_string(i), {audience.openQuestion()->key(), i < 3 ? "0" : i < 19 ? "1" : "2"});
         QVERIFY(test::waitFor([&] { return room.status() == "29 of 29 have voted."; }));
         test::saveScreenshot(room.projector(), "vote-open");
-        savePhoneScreenshot(phone, "vote-phone");
+        verifyLooks(phone, "vote-phone");
         QVERIFY(room.advance());
         QCOMPARE(room.frame().votes.value(choice.id.c_str()), 17);
         test::saveScreenshot(room.projector(), "vote-spread");
+        QVERIFY(room.advance() && shows(phone, "#results dd:last-child", choice.text.c_str()));
+        const auto question = room.frame().scene.question;
+        const auto right = std::ranges::find(question.choices, true, &lab::SceneQuestion::Choice::isCorrect);
+        QVERIFY(shows(phone, "#results dd.right", right->text.c_str()));
+        QVERIFY(shows(phone, "main", labTextAsLine(question.reason)) && !question.reason.empty());
+        QCOMPARE(phone.evaluate("document.body.innerText").toString().count(labTextAsLine(question.prompt)), 1);
+        verifyLooks(phone, "vote-phone-answer");
+        room.presenter().back();
+        room.presenter().back();
+        QVERIFY(room.frame().votes.isEmpty() && !room.presenter().isVoteOpen());
+        room.host().close();
+        QVERIFY(shows(phone, "#status", "The talk has ended."));
     }
 
     static void worksByKeyboardAndOfflineAndKeepsTextAsText()
@@ -115,7 +148,7 @@ private Q_SLOTS:
         phone.press("Tab", 9);
         phone.press("Tab", 9);
         phone.press("Enter", 13);
-        QVERIFY(shows(phone, "[aria-pressed=true]", "One") && !audience.hasVotes());
+        QVERIFY(shows(phone, ".unsent[aria-pressed=false]", "One") && !audience.hasVotes());
         setOffline(false);
         QVERIFY(test::waitFor([&] { return audience.shownPoll()->tally()["right"] == 1; }));
 

@@ -28,7 +28,7 @@ private Q_SLOTS:
     }
     void refusesWhatIsNotBase64()
     {
-        for (const auto* text : {"Zg=", "Zg", "Z===", "Zm9v!", "Z=9v"})
+        for (const auto* text : {"Zg=", "Zg", "Z===", "Zm9v!", "Z=9v", "====", "Zg=v", "Zg==Zg==", "Zm9\n", "Zm-_"})
             QVERIFY2(!base64Decode(text), text);
     }
     void everyByteSurvives()

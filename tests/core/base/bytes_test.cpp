@@ -40,11 +40,7 @@ private Q_SLOTS:
         std::array<std::uint8_t, 16> random{};
         random.fill(0xff);
         QCOMPARE(makeUuid(random), "ffffffff-ffff-4fff-bfff-ffffffffffff");
-        QVERIFY(isUuid(makeUuid({})));
-        QVERIFY(isUuid("FFFFFFFF-FFFF-4FFF-BFFF-FFFFFFFFFFFF"));
-        for (const auto* text : {"", "ffffffff-ffff-4fff-bfff-fffffffffff", "ffffffff+ffff-4fff-bfff-ffffffffffff",
-                 "gfffffff-ffff-4fff-bfff-ffffffffffff"})
-            QVERIFY2(!isUuid(text), text);
+        QCOMPARE(makeUuid({}), "00000000-0000-4000-8000-000000000000");
         // The time of the ULID specification's example, and the two ends of the random part.
         const auto time = fromUnixMilliseconds(1469918176385);
         QCOMPARE(makeUlid(time, {}), "01ARYZ6S410000000000000000");

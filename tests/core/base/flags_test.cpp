@@ -28,7 +28,7 @@ private:
         flags.boolean("web.enable-lifecycle", options.lifecycle, "Lifecycle.");
         flags.boolean("storage.wal-compression", options.compression, "Compression.");
         flags.integer("query.max-samples", options.samples, "Samples.");
-        flags.number("ratio", options.ratio, "Ratio.");
+        flags.number("ratio", options.ratio, -1e9, 1e9, "Ratio.");
         flags.prometheusDuration("storage.retention", options.retention, "Retention.");
         flags.goDuration("cluster.peer-timeout", options.timeout, "Timeout.");
         flags.choice("log.level", options.level, {"debug", "info"}, "Level.");

@@ -20,6 +20,14 @@ class UnzipTest : public QObject {
         return QByteArray::fromStdString(makeZipArchive(entries));
     }
 
+    static QStringList numberedNames(const QString& pattern, int count)
+    {
+        QStringList names;
+        for (int i = 0; i < count; ++i)
+            names << pattern.arg(i);
+        return names;
+    }
+
     /// Returns a copy of `zip` with one field overwritten by `bytes`. `offset` counts from the first record that starts
     /// with `signature`. The default signature is that of a central directory entry.
     static QByteArray patchRecord(
@@ -33,7 +41,7 @@ private Q_SLOTS:
     {
         QTest::addColumn<QByteArray>("zip");
         QTest::addColumn<QString>("expectedFiles");
-        QTest::newRow("empty") << zipWith({}) << ":";
+        QTest::newRow("empty") << QByteArray("PK\5\6") + QByteArray(18, 0) << ":";
         QTest::newRow("one file") << zipWith({"a.yml"}) << ": a.yml";
         QTest::newRow("one top folder") << zipWith({"top/", "top/a", "top/ä/b"}) << "top: a ä/b";
         QTest::newRow("two folders") << zipWith({"top/a", "top2/b"}) << ": top/a top2/b";
@@ -43,7 +51,7 @@ private Q_SLOTS:
         QTest::newRow("code page 437") << withoutUtf8Flag.replace("cafQ", "caf\x82") << ": café";
         QTest::newRow("decomposed") << zipWith({"cafe\u0301"}) << ": café";
         QTest::newRow("folder icon") << zipWith({"top/a", "top/Icon\r", "__MACOSX/top/._Icon\r", "._top"}) << "top: a";
-        QTest::newRow("many folders") << zipWith(QStringList(10'001, "top/") << "top/a") << "top: a";
+        QTest::newRow("many folders") << zipWith(numberedNames("top/%1/", 10'001) << "top/a") << "top: a";
         // Written by Python's zipfile with ZIP64_LIMIT = 1.
         QTest::newRow("zip64 and Unicode path field")
             << QByteArray::fromBase64(
@@ -92,7 +100,7 @@ private Q_SLOTS:
         QTest::newRow("zip64 without its field") << patchRecord(good, 24, "\xff\xff\xff\xff") << "damaged";
         QTest::newRow("a later part") << patchRecord(good, 4, QByteArray::fromHex("01000100"), "PK\5\6")
                                       << "several parts";
-        QTest::newRow("too many") << zipWith(QStringList(10'001, "a")) << "more than 10000 files";
+        QTest::newRow("too many") << zipWith(numberedNames("a%1", 10'001)) << "more than 10000 files";
         QTest::newRow("huge directory") << QByteArray("PK\1\2").repeated(50'001) << "more than 10000 files";
         QTest::newRow("wrong count") << patchRecord(good, 8, "\1\x7f\1\x7f", "PK\5\6") << "damaged";
         QTest::newRow("twice") << zipWith({"a", "./a"}) << "has a twice";

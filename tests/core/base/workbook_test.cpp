@@ -30,7 +30,7 @@ private Q_SLOTS:
     void everyPartIsXml()
     {
         const auto parts = test::unzipEntries(makeXlsxWorkbook(sampleSheets()));
-        QCOMPARE(parts.size(), std::size_t{7});
+        QCOMPARE(parts.size(), std::size_t{8});
         for (const auto& [name, text] : parts) {
             QXmlStreamReader reader(QByteArray::fromStdString(text));
             while (!reader.atEnd())

@@ -33,7 +33,8 @@ private Q_SLOTS:
             QVERIFY2(parts.at(entry.name) == entry.bytes, entry.name.c_str());
         QVERIFY2(zip.size() < 2000, "what repeats is compressed");
         QVERIFY(makeZipArchive(sampleEntries()) == zip);
-        QCOMPARE(makeZipArchive({}).size(), std::size_t{22});
+        const auto replaced = makeZipArchive({{.name = "a", .bytes = "old"}, {.name = "a", .bytes = "new"}});
+        QVERIFY(test::unzipEntries(replaced) == (std::map<std::string, std::string>{{"a", "new"}}));
     }
 
     void systemUnzipExtractsArchive()
@@ -45,8 +46,7 @@ private Q_SLOTS:
         const auto path = folder.filePath(QStringLiteral("all.zip"));
         QFile file(path);
         QVERIFY(file.open(QIODevice::WriteOnly));
-        const auto zip =
-            makeZipArchive(sampleEntries(), Time{std::chrono::seconds{1'797'861'600}}); // 2026-12-21 14:00:00
+        const auto zip = makeZipArchive(sampleEntries());
         file.write(zip.data(), qint64(zip.size()));
         file.close();
         QProcess program;
@@ -57,7 +57,7 @@ private Q_SLOTS:
         const QFileInfo script(folder.filePath(QStringLiteral("run.sh")));
         QVERIFY(script.isExecutable());
         QCOMPARE(
-            script.lastModified().toString(QStringLiteral("yyyy-MM-dd hh:mm")), QStringLiteral("2026-12-21 14:00"));
+            script.lastModified().toString(QStringLiteral("yyyy-MM-dd hh:mm")), QStringLiteral("1980-01-01 00:00"));
         QVERIFY(!QFileInfo(folder.filePath(QStringLiteral("bytes"))).isExecutable());
         QCOMPARE(QFileInfo(folder.filePath(QStringLiteral("Ordner/ä.txt"))).size(), 100'000);
     }

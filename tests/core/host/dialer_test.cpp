@@ -23,7 +23,7 @@ public:
         for (const auto& line : script) {
             const auto words = line.split(' ');
             m_addresses.push_back({*IpAddress::parse(words[0].toStdString()), 80});
-            m_behaviours.push_back({words[1], std::chrono::milliseconds{words.value(2).toInt()}});
+            m_behaviours.emplace_back(words[1], std::chrono::milliseconds{words.value(2).toInt()});
         }
     }
 

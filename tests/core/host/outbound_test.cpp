@@ -20,10 +20,11 @@ struct OutboundClientFixture {
         , http(sender)
         , client(sender, http, std::move(config), behaviour)
     {
-        server = http::Server::listen(service, SocketAddress{{}, 80}, [this](const auto& request, auto responder) {
-            requests.push_back(request);
-            responder.send({});
-        }).value();
+        server =
+            http::Server::listen(service, SocketAddress{{}, 80}, [this](const auto& request, const auto& responder) {
+                requests.push_back(request);
+                responder.send({});
+            }).value();
     }
 
     /// Sends a GET and returns the error message, or an empty string if a response arrived.

@@ -57,7 +57,7 @@ struct SimulatedCluster {
                               ++notificationCounts[event.node + " " + event.fieldText("service") + " " +
                                   event.fieldText("title") + event.fieldText("group")];
                       }})
-            : tl::unexpected(written.error());
+            : std::unexpected(written.error());
         if (opened)
             session = std::move(*opened);
         else
@@ -118,7 +118,7 @@ private Q_SLOTS:
         QFETCH(const int, prometheis);
         QFETCH(const int, alertmanagers);
         const auto cluster = clusterFrom(qEnvironmentVariable("HALAB_SOURCE_DIR").toStdString() +
-            "/tests/deploy/deployments/" + QTest::currentDataTag());
+            "/tests/deployments/deploy/deployments/" + QTest::currentDataTag());
         QVERIFY2(cluster, cluster ? "" : cluster.error().toString().c_str());
         const auto description = describeCluster(*cluster);
         SimulatedCluster running(*cluster);

@@ -289,6 +289,21 @@ private Q_SLOTS:
         QVERIFY2(cluster.hasNote("configuration of eye was not read"), cluster.labYaml());
     }
 
+    static void thousandsOfHealthyHostsAreUp()
+    {
+        constexpr int hostCount = 2000;
+        auto texts = DeploymentBuilder{}.connectAll().texts();
+        std::string& config = texts.at("eye/prometheus.yml");
+        config =
+            "global: {scrape_interval: 15s}\nscrape_configs:\n- job_name: hosts\n  static_configs:\n  - targets:\n";
+        for (int i = 0; i < hostCount; ++i)
+            config += "    - host-" + std::to_string(i) + ".example.org:9100\n";
+        OpenedCluster cluster(kept_faults::clusterFrom(texts));
+        cluster.runFor(40s);
+        QCOMPARE(cluster.count(kind::targetDown), 0);
+        QCOMPARE(cluster.count(kind::targetUp), hostCount);
+    }
+
     void prometheusWithoutMountUsesImageConfig()
     {
         auto texts = DeploymentBuilder{}.connectAll().texts();

@@ -3,7 +3,7 @@
 // Two sound deployments for drill tests, one for Compose on two machines and one for prometheus-operator.
 
 #include "base/text.h"
-#include "rootcause/deployment_drill.h"
+#include "verdict/deployment_drill.h"
 
 #include <QtGlobal>
 

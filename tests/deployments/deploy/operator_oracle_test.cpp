@@ -6,7 +6,6 @@
 #include "base/compression.h"
 #include "base/durations.h"
 #include "base/json.h"
-#include "base/ranges.h"
 #include "deploy/operator_sets.h"
 #include "deploy/setups.h"
 #include "export/export_support.h"
@@ -215,7 +214,7 @@ private Q_SLOTS:
         QFile file(folder + "/generated.json");
         const auto result = test::run("env",
             {"NODES=0", test::sourceFolder() + "/tests/support/control_plane.sh", programs,
-                test::sourceFolder() + "/tests/deploy/operator_oracle.sh", folder, chart, program},
+                test::sourceFolder() + "/tests/deployments/deploy/operator_oracle.sh", folder, chart, program},
             14 * test::hangLimit);
         QVERIFY2(result.code == 0, result.err.right(900).constData());
         QVERIFY(file.open(QIODevice::ReadOnly));

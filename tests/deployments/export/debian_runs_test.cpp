@@ -293,7 +293,8 @@ private Q_SLOTS:
         const QTemporaryDir folder;
         writeTexts(textsOf(exportFiles(files, "debian", options).value()), folder.path());
         const auto result = run("unshare",
-            {"--mount", "--net", sourceFolder() + "/tests/export/debian_day_two.sh", folder.path()}, 3 * hangLimit);
+            {"--mount", "--net", sourceFolder() + "/tests/deployments/export/debian_day_two.sh", folder.path()},
+            3 * hangLimit);
         QVERIFY2(result.out.contains("All checks passed."), (result.out + result.err).constData());
     }
 

@@ -54,7 +54,8 @@ private Q_SLOTS:
         }
         expectSuccess(program,
             {"check", "config", "--syntax-only", tempPath("debian-own/machine-1/etc/prometheus/prometheus.yml")});
-        QVERIFY(QFile::copy(sourceFolder() + "/tests/export/ha.test.yml", tempPath("compose/conf/ha.test.yml")));
+        QVERIFY(QFile::copy(
+            sourceFolder() + "/tests/deployments/export/ha.test.yml", tempPath("compose/conf/ha.test.yml")));
         expectSuccess(program, {"test", "rules", tempPath("compose/conf/ha.test.yml")});
     }
 

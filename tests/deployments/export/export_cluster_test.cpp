@@ -47,7 +47,7 @@ private Q_SLOTS:
         }
         const auto result = run("env",
             {"NODES=4", sourceFolder() + "/tests/support/control_plane.sh", m_programs,
-                sourceFolder() + "/tests/export/export_cluster.sh", folder.path(), m_chart},
+                sourceFolder() + "/tests/deployments/export/export_cluster.sh", folder.path(), m_chart},
             14 * hangLimit);
         QVERIFY2(result.code == 0, result.err.right(900).constData());
         QVERIFY(result.out.endsWith("All checks passed.\n"));

@@ -74,7 +74,7 @@ private Q_SLOTS:
     void namesNoAbsolutePathOfInput()
     {
         for (const QString name : {"script", "thanos", "victoria-metrics"}) {
-            const QString input = sourceFolder() + "/tests/deploy/deployments/" + name,
+            const QString input = sourceFolder() + "/tests/deployments/deploy/deployments/" + name,
                           output = tempPath("from-" + name);
             runExport({input, "--no-trial", "--output=" + output});
             const auto found = run("grep", {"-rF", input, output});

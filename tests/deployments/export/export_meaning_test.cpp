@@ -6,9 +6,9 @@
 #include "convert/imported_cluster.h"
 #include "deploy/production_pair.h"
 #include "export/documents/markdown.h"
-#include "export_trial/export_trial.h"
 #include "lab/loading/loader.h"
 #include "support/registry.h"
+#include "verdict/export_trial.h"
 
 #include <QRegularExpression>
 #include <QTemporaryDir>
@@ -245,8 +245,7 @@ private Q_SLOTS:
     void trialDoesNotVouchForTls()
     {
         for (const char* target : {"debian", "helm"}) {
-            const auto verdict =
-                export_trial::runExportTrial(exportFiles(productionPairFiles(), target).value()).verdict;
+            const auto verdict = verdict::runExportTrial(exportFiles(productionPairFiles(), target).value()).verdict;
             QVERIFY2(verdict->tone == drill::VerdictTone::Unknown, verdict->sentence.c_str());
             QCOMPARE(std::ranges::count(verdict->rows, drill::VerdictTone::Good, &drill::VerdictRow::tone), 0);
         }
@@ -258,7 +257,7 @@ private Q_SLOTS:
         for (auto& file : exported.files) // Disable the lab's own rule, which would report the failure sooner.
             for (auto& line : file.lines)
                 replaceAll(line.text, "expr: up == 0", "expr: up == 2");
-        const auto verdict = export_trial::runExportTrial(exported).verdict;
+        const auto verdict = verdict::runExportTrial(exported).verdict;
         const drill::VerdictRow* row = verdict->row(drill::FailedPart::Prometheus);
         QVERIFY2(row != nullptr && row->noticedAfter > std::chrono::minutes{5}, verdict->sentence.c_str());
     }

@@ -175,7 +175,7 @@ private Q_SLOTS:
         }
         const auto result = run("env",
             {"NODES=0", sourceFolder() + "/tests/support/control_plane.sh", m_programs,
-                sourceFolder() + "/tests/export/export_operator.sh", m_folder.path(), m_chart, m_operator},
+                sourceFolder() + "/tests/deployments/export/export_operator.sh", m_folder.path(), m_chart, m_operator},
             14 * hangLimit);
         QVERIFY2(result.code == 0, result.err.right(900).constData());
     }

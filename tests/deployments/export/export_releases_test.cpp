@@ -33,8 +33,8 @@ private Q_SLOTS:
             QTest::newRow(name) << values[0] << values[1] << values[2] << values[3];
         };
         row("that of the input", {"v2.53.5", "", "", "2.53.5"});
-        row("no release", {"latest", "", "", "newest"});
-        row("too old for a pair", {"v2.20.0", "", "", "newest"});
+        row("no release", {"latest", "", "", "recommended"});
+        row("too old for a pair", {"v2.20.0", "", "", "recommended"});
         row("a chosen one", {"v2.53.5", "3.5.1", "", "3.5.1"});
         row("over a newer export", {"v2.53.5", "", "3.5.1", "3.5.1"});
         row("over an older export", {"v2.53.5", "", "2.45.0", "2.53.5"});

@@ -5,8 +5,8 @@
 #include "convert/design_deployment.h"
 #include "deploy/production_pair.h"
 #include "export/documents/summary.h"
-#include "export_trial/export_trial.h"
 #include "support/registry.h"
+#include "verdict/export_trial.h"
 
 #include <QRegularExpression>
 
@@ -153,7 +153,7 @@ private Q_SLOTS:
                 .alertmanagerConfig = "route: {receiver: crew}\nreceivers: [{name: crew, webhook_configs: [{url: "
                                       "'http://bridge:82/'}]}]\n"});
         replaceAll(files["compose.yaml"], "services:\n", "services:\n  bridge: {image: example/bridge}\n");
-        const auto verdict = export_trial::runExportTrial(exportFiles(files, "compose").value()).verdict;
+        const auto verdict = verdict::runExportTrial(exportFiles(files, "compose").value()).verdict;
         const QString caveats = joined(verdict->caveats, " ").c_str();
         QVERIFY2(verdict->tone == drill::VerdictTone::Error, verdict->sentence.c_str());
         QCOMPARE(std::ranges::count(verdict->rows, drill::VerdictTone::Good, &drill::VerdictRow::tone), 0);

@@ -6,6 +6,7 @@
 #include "export/target.h"
 #include "oracle/processes.h"
 #include "redact/redactor.h"
+#include "redact/secret_lines.h"
 #include "support/registry.h"
 #include "support/sample_links.h"
 #include "support/small_lab.h"
@@ -122,16 +123,14 @@ private Q_SLOTS:
         }
     }
 
-    void warningsNameEveryLineWithASecret()
+    void masksExactlyTheLinesWithASecret()
     {
         for (const auto& [path, text] : test::secret_table::deployment("<V>")) {
-            std::vector<int> expected;
-            for (int number = 1; const auto& line : splitAt(text, '\n')) {
-                if (!findLeak(line).isEmpty())
-                    expected.push_back(number);
-                ++number;
+            const redact::SecretLines secretLines(path, {text});
+            for (const auto& line : splitAt(text, '\n')) {
+                QCOMPARE(findLeak(secretLines.mask(line)), "");
+                QVERIFY2(!findLeak(line).isEmpty() || secretLines.mask(line) == line, line.c_str());
             }
-            QCOMPARE(redact::findLinesWithSecrets(path, text), expected);
         }
     }
 
@@ -202,6 +201,41 @@ private Q_SLOTS:
             result.err.constData());
         QCOMPARE(findLeakInOutput(result), "");
         QVERIFY(!QFile::exists(m_folder->filePath("out")));
+    }
+
+    void exportsNameThatEndsAWebhookUrl_data()
+    {
+        QTest::addColumn<QString>("name");
+        QTest::addColumn<QString>("path");
+        QTest::addColumn<QString>("fileName");
+        const auto row = [](const QString& name, const QString& path, const QString& fileName = {}) {
+            QTest::newRow(qPrintable(name + " at " + path)) << name << path << (fileName.isEmpty() ? name : fileName);
+        };
+        for (const QString name : {"DevOpsTeam", "office365", "team1database", "k8sOnCall24x7"})
+            for (const QString prefix : {"/", "/alertmanager/", "/hooks/xQ7hushZ1/", "/in?team="})
+                row(name, prefix + name);
+        row("DevOpsTeam-critical", "/DevOpsTeam");
+        row("DevOps Team", "/DevOps-Team", "DevOps-Team");
+        row("дежурный", "/in", "receiver-d4169f");
+        row("Büro", "/in", "B-ro-96eece");
+    }
+    void exportsNameThatEndsAWebhookUrl()
+    {
+        QFETCH(const QString, name);
+        QFETCH(const QString, path);
+        QFETCH(const QString, fileName);
+        auto files = test::flawedPairFiles();
+        const auto route = QString("route:\n  receiver: %1\n  routes: [{matchers: ['team=\"%1\"']}]\n").arg(name);
+        files["alertmanager.yml"] = (route + "receivers:\n- webhook_configs: [{url: 'https://chat.example" + path +
+            "'}]\n  name: " + name + "\n")
+                                        .toStdString();
+        const auto exported = exportTo(files, "compose");
+        QVERIFY2(exported, exported ? "" : exported.error().toString().c_str());
+        const auto text = QString::fromStdString(concatenateFiles(*exported));
+        QVERIFY(text.contains("  name: " + name + "\n") && text.contains("team=\"" + name + "\""));
+        QVERIFY(text.contains("secrets/alertmanager/" + fileName + "-url"));
+        QVERIFY(!text.contains("chat.example" + path));
+        QCOMPARE(findLeak(text.toStdString()), "");
     }
 
     void exportsKeepWhatOnlyResemblesASecret()

@@ -3,8 +3,8 @@
 
 #include "base/text.h"
 #include "export/export_support.h"
-#include "export_trial/export_trial.h"
 #include "support/registry.h"
+#include "verdict/export_trial.h"
 
 using namespace halab;
 using namespace halab::test;
@@ -78,7 +78,7 @@ private Q_SLOTS:
         QFETCH(const QString, target);
         const auto untried = trial_cases::exportSamplePair(qPrintable(target));
         QVERIFY(reportOf(untried).find("Nobody has seen these files work") != std::string::npos);
-        const auto exported = export_trial::runExportTrial(untried);
+        const auto exported = verdict::runExportTrial(untried);
         const auto report = reportOf(exported);
         const drill::ClusterVerdict& verdict = *exported.verdict;
         QVERIFY2(verdict.tone == Tone::Good || verdict.tone == Tone::Warning, report.c_str());
@@ -115,14 +115,14 @@ private Q_SLOTS:
         QFETCH(const QString, expectedText);
         auto exported = trial_cases::exportSamplePair(qPrintable(target));
         trial_cases::replaceInExport(exported, before.toStdString(), after.toStdString());
-        exported = export_trial::runExportTrial(std::move(exported));
+        exported = verdict::runExportTrial(std::move(exported));
         const auto trial = QString::fromStdString(reportOf(exported)).section("## The trial", 1);
         QVERIFY2(exported.verdict->tone != Tone::Good && trial.contains(expectedText), qPrintable(trial));
     }
 
     void cancelledTrialIsNotGreen()
     {
-        const auto cancelled = export_trial::runExportTrial(
+        const auto cancelled = verdict::runExportTrial(
             trial_cases::exportSamplePair("debian"), [](std::size_t done, std::size_t /*total*/) { return done < 2; });
         QVERIFY2(cancelled.verdict->tone == Tone::Unknown && cancelled.verdict->sentence.ends_with("runs were done."),
             cancelled.verdict->sentence.c_str());
@@ -133,7 +133,7 @@ private Q_SLOTS:
         for (const char* target : {"debian", "compose-two-machines"}) {
             exports::ExportOptions answers;
             answers.machineAddresses = {"127.0.0.2", "127.0.0.3"};
-            const auto exported = export_trial::runExportTrial(
+            const auto exported = verdict::runExportTrial(
                 exports::exportDeployment(deploy::readDeployment(trial_cases::samplePairFiles()).deployment,
                     *exports::findExportTarget(target), answers)
                     .value());
@@ -145,14 +145,14 @@ private Q_SLOTS:
 
     void namesTargetToFillIn()
     {
-        const auto input = export_trial::makeTrialInput(
+        const auto input = verdict::makeTrialInput(
             trial_cases::exportSamplePair("compose", "[eye-east:9090]", "[eye-east:9090, localhost:8080]"));
         QVERIFY(joined(input->cluster.caveats).find("for real: localhost:8080") != std::string::npos);
     }
 
     void addsNoTargetsToRelabeledJob()
     {
-        const auto exported = export_trial::runExportTrial(trial_cases::exportSamplePair("debian", "- job_name: eyes\n",
+        const auto exported = verdict::runExportTrial(trial_cases::exportSamplePair("debian", "- job_name: eyes\n",
             "- job_name: eyes\n  relabel_configs: [{target_label: instance, replacement: other}]\n"));
         const auto allText = trial_cases::joinExportedFiles(exported);
         QVERIFY2(allText.find("targets: [\"192.0.2.11:9090\"]\n") != std::string::npos, allText.c_str());

@@ -2,8 +2,8 @@
 // the same names for its own parts. HALAB_SEED chooses the names, and HALAB_CASES how many sets each target gets.
 
 #include "deploy/production_pair.h"
-#include "export_trial/export_trial.h"
 #include "support/registry.h"
+#include "verdict/export_trial.h"
 
 #include <random>
 
@@ -63,8 +63,7 @@ receivers:
 
     static std::string verdictsFor(const Names& names)
     {
-        const auto exported =
-            export_trial::runExportTrial(exportFiles(makeFiles(names), QTest::currentDataTag()).value());
+        const auto exported = verdict::runExportTrial(exportFiles(makeFiles(names), QTest::currentDataTag()).value());
         std::string out = joined(exported.newErrors);
         for (const exports::AlertVerdict& verdict : exported.alertVerdicts.alerts)
             out += verdict.fate == exports::AlertFate::Kept ? "kept " : verdict.reason;

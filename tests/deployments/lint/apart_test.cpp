@@ -202,6 +202,13 @@ private Q_SLOTS:
             }
         QVERIFY(isApplied);
         QCOMPARE(triggeredRules(texts), std::string(mistake.expectedRule));
+
+        FileTextsByPath besideCopy; // Both have the same addresses.
+        for (const auto& [name, text] : texts)
+            besideCopy["live/" + name] = text;
+        for (const auto& [name, text] : twoMachineFiles(form.toStdString()))
+            besideCopy["backup/" + name] = text;
+        QCOMPARE(triggeredRules(besideCopy), std::string(mistake.expectedRule));
     }
 
     /// An export gives the servers new addresses. For every export target, the linter must report only the findings

@@ -44,7 +44,7 @@ class CasesTest : public QObject {
 private Q_SLOTS:
     void initTestCase()
     {
-        QFile file(qEnvironmentVariable("HALAB_SOURCE_DIR", ".") + "/tests/lint/linter_cases.yaml");
+        QFile file(qEnvironmentVariable("HALAB_SOURCE_DIR", ".") + "/tests/deployments/lint/linter_cases.yaml");
         QVERIFY2(file.open(QIODevice::ReadOnly), qPrintable(file.fileName()));
         auto cases = yaml::load(file.readAll().toStdString(), "linter_cases.yaml");
         QVERIFY(cases.has_value());

@@ -91,6 +91,31 @@ private Q_SLOTS:
         QVERIFY2(result.err.contains("1 file that cannot be read"), result.err.constData());
     }
 
+    static void unreadFileNeverHidesAnError_data()
+    {
+        QTest::addColumn<QString>("script");
+        QTest::addColumn<int>("code");
+        for (const char* name : {"secrets.yaml", "conf/snmp.yml"})
+            QTest::newRow(name) << "" << 1;
+        QTest::newRow("compose.override.yaml") << "" << 2;
+        QTest::newRow(".env") << "" << 2;
+        QTest::newRow("live.yml") << "docker compose -f compose.yaml -f live.yml up -d\n" << 2;
+    }
+    static void unreadFileNeverHidesAnError()
+    {
+        QFETCH(const QString, script);
+        const QTemporaryDir folder;
+        const auto input = folder.filePath("in");
+        QCOMPARE(
+            run("cp", {"-r", qEnvironmentVariable("HALAB_SOURCE_DIR") + "/docs/examples/monitoring", input}).code, 0);
+        writeTexts(
+            {{QTest::currentDataTag(), std::string("\0CRYPT\0\xd1\xff", 9)}, {"up.sh", script.toStdString()}}, input);
+        const auto result = run(ourProgram(), {"check", input});
+        QTEST(result.code, "code");
+        QVERIFY2(result.out.contains("[alertmanager-not-told]"), result.out.constData());
+        QCOMPARE(result.out.simplified().contains("This is not certain"), result.code == 2);
+    }
+
     void reportsUnparsableFileInEveryFormat_data()
     {
         QTest::addColumn<QString>("format");

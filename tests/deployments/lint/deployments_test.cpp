@@ -1,4 +1,5 @@
-// Runs the linter on the realistic deployments in tests/deploy/deployments and expects exactly the listed rules.
+// Runs the linter on the realistic deployments in tests/deployments/deploy/deployments and expects exactly the listed
+// rules.
 
 #include "host/world.h"
 #include "lint/linter.h"
@@ -39,8 +40,8 @@ private Q_SLOTS:
     void reportsExactlyExpectedRules()
     {
         QFETCH(const QString, rules);
-        const auto folder = qEnvironmentVariable("HALAB_SOURCE_DIR").toStdString() + "/tests/deploy/deployments/" +
-            QTest::currentDataTag();
+        const auto folder = qEnvironmentVariable("HALAB_SOURCE_DIR").toStdString() +
+            "/tests/deployments/deploy/deployments/" + QTest::currentDataTag();
         const auto machine = makeMachineHost();
         auto files = deploy::collectFiles(machine->host().disk(), {folder});
         QVERIFY(files.has_value());

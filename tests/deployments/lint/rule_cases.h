@@ -38,6 +38,19 @@ inline TextReplacement mailToPort465(const std::string& more)
             "}]"};
 }
 
+inline TextReplacement ruleReading(const std::string& selector)
+{
+    return {"rules.yml", "  - alert: Watchdog",
+        "  - {alert: Off, expr: '" + selector + " == 0', for: 5m}\n  - alert: Watchdog"};
+}
+
+inline TextReplacement jobScraping(const std::string& address, const std::string& path = "/metrics")
+{
+    return {"prometheus.yml", "scrape_configs:\n",
+        "scrape_configs:\n- job_name: more\n  metrics_path: " + path + "\n  static_configs: [{targets: ['" + address +
+            "'], labels: {team: db}}]\n"};
+}
+
 inline ModelChange withFlagOnBoth(
     const char* firstServer, const char* secondServer, const char* flag, const char* value)
 {
@@ -396,6 +409,19 @@ inline const std::vector<RuleCase>& ruleCases()
             {{"rules.yml", "  - alert: Watchdog",
                 "  - {alert: Full, expr: 'free{job=\"al\"} < 1', for: 5m}\n  - alert: Watchdog"}},
             {}, "series-not-scraped"},
+        {"a rule for no exporter", {ruleReading("pg_up")}, {}, "series-not-scraped"},
+        {"a rule for an exporter", {ruleReading("pg_up"), jobScraping("db.example:9187")}, {}, ""},
+        {"a rule for an unknown program", {ruleReading("pg_up"), jobScraping("db.example:8080")}, {}, ""},
+        {"a rule that names the job of a text file", {ruleReading("pg_up{job=\"all\"}")}, {}, ""},
+        {"a probe at /metrics", {ruleReading("probe_success{job=\"more\"}"), jobScraping("web.example:9115")}, {},
+            "series-not-scraped"},
+        {"a probe at /probe", {ruleReading("probe_success"), jobScraping("web.example:9115", "/probe")}, {}, ""},
+        {"a team that only the servers could have",
+            {ruleReading("pg_up"), jobScraping("db.example:9187"),
+                {"alertmanager.yml", "  routes:\n", "  routes:\n  - {matchers: [team = bd], receiver: team}\n"},
+                {"alertmanager.yml", "receivers:\n",
+                    "receivers:\n- {name: team, webhook_configs: [{url: 'https://team.example.com/'}]}\n"}},
+            {}, "receiver-unreached"},
 
         {"Opsgenie",
             {{"alertmanager.yml", "webhook_configs: [{url: \"https://pager.example.com/\"}]",

@@ -18,6 +18,44 @@
 
 using namespace halab;
 
+namespace {
+
+/// Returns the IDs of the rules and causes that no exercise teaches, separated by spaces. Every ID must be either here
+/// or in teachingExercises().
+std::string_view untaughtFindingIds()
+{
+    return
+        // Rules for files
+        "advertise-address-is-a-name advertise-address-missing advertised-address-unreachable alert-api-refused "
+        "alert-muted alert-never-fires alertmanager-unknown alerts-not-accepted always-dropped always-inhibited "
+        "budget-refused chart-ignores-it cluster-labels-differ cluster-peer-once cluster-switched-off "
+        "cluster-without-a-label file-mounted-alone file-refused flag-refused for-shorter-than-a-scrape forgetful "
+        "gone-target-not-down gossip-port-as-target key-refused lab-receiver-left mail-needs-tls-twice "
+        "namespace-matcher "
+        "network-file-system nobody-is-told one-machine one-zone open-to-be-stopped operator-ignores-secret "
+        "operator-refuses-key operator-skips-config operator-writes-no-config opsgenie-ends path-prefix-missing "
+        "peer-names-equal peer-not-resolvable pod-unschedulable port-taken-twice range-too-short "
+        "reached-by-one-replica receiver-address-wrong receiver-on-localhost scrape-address-wrong "
+        "receiver-unreached repeat-beyond-retention replica-variable-not-expanded replica-variable-unset "
+        "route-unreached rule-file-missing rule-not-loaded scrape-path-wrong secret-not-mounted series-not-scraped "
+        "targets-with-same-labels teams-webhooks-ended template-undefined value-in-label "
+        "claim-never-binds service-not-headless update-skips-pods update-waits-for-volume "
+        // Rules for running servers
+        "alertmanager-not-reached alerts-dropped cannot-be-asked cannot-save clocks-differ everything-muted "
+        "heartbeat-lost notification-logs-differ notifications-fail releases-differ rule-fails server-named-twice "
+        // Causes
+        "alert-dropped alerts-not-sent cannot-send earlier ended exporter-fails-too fail-together for-too-long "
+        "group-not-named inhibited interrupted label-refused muted muted-by-time new-receiver no-rule-for-alerts "
+        "no-rule-for-notifications not-notified peer-suspected proxy-fails-too receiver-fails-too refused regrouped "
+        "replica-slower resolved resolved-missed routed-to-nobody save-failed send-timeout target-on-one-server "
+        "evaluation-interval-long scrape-interval-long unknown "
+        // Causes that no configuration can prevent
+        "failure-ends link-unused no-alerts-left no-receiver-left no-way-left only-machine receiver-refuses "
+        "sender-lost turns-meet";
+}
+
+} // namespace
+
 class TeachingExerciseTest : public QObject {
     Q_OBJECT
 
@@ -33,12 +71,12 @@ private Q_SLOTS:
             known.emplace(cause.name);
         for (int i = 1; i <= static_cast<int>(drill::Exemption::PeerWaitsCoincide); ++i)
             known.emplace(keywordOf(static_cast<drill::Exemption>(i)));
-        std::string listed(explain::untaughtFindingIds());
+        std::string listed(untaughtFindingIds());
         for (const auto& exercise : explain::teachingExercises())
             listed += " " + std::string(exercise.findingIds);
         for (const auto& id : splitAt(listed, ' '))
             QVERIFY2(known.erase(id) == 1, ("unknown, or listed twice: " + id).c_str());
-        QVERIFY2(known.empty(), ("add to teaching_exercise.cpp: " + joined(known)).c_str());
+        QVERIFY2(known.empty(), ("add to teaching_exercise.cpp or untaughtFindingIds(): " + joined(known)).c_str());
     }
 
     static void namesExercisesOfTheCourse()

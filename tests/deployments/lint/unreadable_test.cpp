@@ -62,7 +62,7 @@ class UnreadableTest : public QObject {
         QTest::addColumn<QString>("folder");
         QTest::newRow("the composed pair") << QString();
         for (const char* kind : {"deployments", "examples"}) {
-            const QDir directory(qEnvironmentVariable("HALAB_SOURCE_DIR") + "/tests/deploy/" + kind);
+            const QDir directory(qEnvironmentVariable("HALAB_SOURCE_DIR") + "/tests/deployments/deploy/" + kind);
             for (const QString& name : directory.entryList(QDir::Dirs | QDir::NoDotAndDotDot))
                 QTest::addRow("%s/%s", kind, qPrintable(name)) << directory.filePath(name);
         }
@@ -98,7 +98,7 @@ private Q_SLOTS:
 
     static void objectOfUnknownKindMayBeAnAlertmanager()
     {
-        auto files = loadFiles(qEnvironmentVariable("HALAB_SOURCE_DIR") + "/tests/deploy/examples/current");
+        auto files = loadFiles(qEnvironmentVariable("HALAB_SOURCE_DIR") + "/tests/deployments/deploy/examples/current");
         replaceAll(files.texts.at("operator/alertmanager.yaml"), "\nkind: Alertmanager\n", "\nkind: '{{ kind }}'\n");
         QVERIFY(!summarizeLint(files).errors.contains("alerts-not-accepted"));
     }

@@ -236,7 +236,7 @@ private Q_SLOTS:
         QFETCH(const QString, expectedText);
         RunningCluster cluster;
         auto& host = cluster.world->addHost({.name = "page"});
-        const auto server = http::Server::listen(host, SocketAddress{{}, 80}, [&](const auto&, auto responder) {
+        const auto server = http::Server::listen(host, SocketAddress{{}, 80}, [&](const auto&, const auto& responder) {
             responder.send({.status = status,
                 .headers = {{"Location", "https://me:hunter2@sso.example.org/login?token=s3cret"}},
                 .body = body.toStdString()});

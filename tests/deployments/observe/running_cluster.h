@@ -82,7 +82,7 @@ public:
         const std::string& name, std::uint16_t port, const ResponsesByPath& pages, const std::string& prefix = {})
     {
         auto& host = world->host(name) != nullptr ? *world->host(name) : world->addHost({.name = name});
-        const auto handler = [this, name, prefix, pages](const http::Request& request, auto responder) {
+        const auto handler = [this, name, prefix, pages](const http::Request& request, const auto& responder) {
             const auto path = request.path + (request.query.empty() ? "" : "?" + request.query);
             requests.push_back(request.method + " " + name + path);
             authorizationHeaders.push_back(request.headers.value("Authorization"));

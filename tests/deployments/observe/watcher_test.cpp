@@ -8,6 +8,7 @@
 #include "observe/canned_cluster.h"
 #include "observe/watch/watch_text.h"
 #include "support/registry.h"
+#include "tracking/event_fields.h"
 
 using namespace halab;
 using namespace halab::observe;
@@ -114,7 +115,7 @@ private Q_SLOTS:
         const auto sent = watcher.takeEvents();
         QCOMPARE(sent.size(), std::size_t{4});
         QCOMPARE(sent.front().fieldText("group"), std::string(R"({}:{job="app"})"));
-        QCOMPARE(sent.front().fieldText(explain::inferredField), std::string("group"));
+        QCOMPARE(field::inferredPart(sent.front()), std::string("group"));
         cluster.feedPoll(watcher, 40);
         QVERIFY(watcher.takeEvents().empty()); // the peer wait has not ended
         cluster.feedPoll(watcher, 60);
@@ -267,7 +268,7 @@ private:
         for (const auto& event : events) {
             if (event.kind == kind::log)
                 continue;
-            const auto inferred = event.fieldText(explain::inferredField);
+            const auto inferred = field::inferredPart(event);
             out.push_back(lab::prefixWithNode(event, lab::formatEventText(event)) +
                 (inferred.empty() ? "" : " [" + inferred + " concluded]"));
         }

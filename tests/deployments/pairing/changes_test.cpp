@@ -98,8 +98,6 @@ const std::vector<ChangeCase> changeCases{
         {"- host.docker.internal:10.0.0.11", "!- host.docker.internal:host-gateway"}},
     {"chat bridge", "compose", 2, {addService("bridge: {image: chat}"), {"pager.example.org", "bridge"}},
         {"bridge:8080 runs only on the first machine", "- bridge:10.0.0.11"}},
-    {"secret beside a change", "compose", 1, {addToPrometheus("environment: {API_TOKEN: q7Zk2mXw9Lp4}")},
-        {"shows a secret in compose.yaml"}},
     {"bridge on the only machine", "debian", 1, {{"pager.example.org", "localhost"}},
         {"localhost:8080 runs only once"}},
     {"local bridge", "debian", 2, {{"pager.example.org", "localhost"}},

@@ -1,6 +1,6 @@
 // Tests `halab pair` end to end, and how a patch is applied.
 
-#include "common/file_patch.h"
+#include "common/output/file_patch.h"
 #include "oracle/processes.h"
 #include "pairing/pair_inputs.h"
 #include "support/registry.h"
@@ -78,7 +78,7 @@ private Q_SLOTS:
         QVERIFY2(check.code == 0 && !check.out.contains("halab pair"), check.out.constData());
     }
 
-    void summaryFitsTerminal()
+    void terminalShowsEveryWarning()
     {
         writeTexts(
             readPairInput("compose", {{"absent(sight)", "'increase(backups_total[26h]) == 0'"}, {":v3.5.3", ""}}),
@@ -86,8 +86,10 @@ private Q_SLOTS:
         const QString command = "stty cols 80; exec '" + ourProgram() + "' pair '" + m_folder->path() +
             "' --apply --machine=10.0.0.11 --machine=10.0.0.12";
         const Ran ran = run("script", {"-qec", command, "/dev/null"}, 5 * hangLimit);
-        const auto lines = QString::fromUtf8(ran.out.mid(ran.out.indexOf("The patch adds"))).split("\r\n");
-        QVERIFY2(ran.code == 0 && lines.size() <= 24, ran.out.constData());
+        const auto lines = QString::fromUtf8(ran.out.mid(ran.out.indexOf("Still single"))).split("\r\n");
+        QVERIFY2(ran.code == 0 && lines.size() - lines.indexOf(QRegularExpression("The patch adds.*")) <= 24,
+            ran.out.constData());
+        QVERIFY2(ran.out.contains("No heartbeat"), ran.out.constData());
         QVERIFY(std::ranges::all_of(lines, [](const QString& line) { return line.size() <= 80; }));
         QVERIFY2(lines.indexOf("Warnings") > 0 && ran.out.indexOf("falsely: Fog") < ran.out.indexOf("If this fails") &&
                 ran.out.contains("falsely: Fog"),

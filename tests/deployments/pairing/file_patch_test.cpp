@@ -1,7 +1,7 @@
 // Applies patches to real folders, directly and with git.
 
-#include "common/file_patch.h"
-#include "common/output_folder.h"
+#include "common/output/file_patch.h"
+#include "common/output/output_folder.h"
 #include "oracle/processes.h"
 #include "pairing/pair_inputs.h"
 #include "support/registry.h"

@@ -16,7 +16,7 @@ inline const std::vector<std::string> twoMachines{"10.0.0.11", "10.0.0.12"};
 inline edit::FileTexts readPairInput(const std::string& name, const Replacements& replacements = {})
 {
     const std::string folder =
-        QFileInfo(sourceFolder()).canonicalFilePath().toStdString() + "/tests/pairing/inputs/" + name;
+        QFileInfo(sourceFolder()).canonicalFilePath().toStdString() + "/tests/deployments/pairing/inputs/" + name;
     const auto files = deploy::collectFiles(makeMachineHost()->host().disk(), {folder}).value();
     edit::FileTexts out;
     for (const auto& [path, text] : files.texts)

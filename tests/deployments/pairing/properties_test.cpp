@@ -3,7 +3,7 @@
 #include "base/edit/yaml_nodes.h"
 #include "base/regex.h"
 #include "base/text_file.h"
-#include "common/file_patch.h"
+#include "common/output/file_patch.h"
 #include "oracle/processes.h"
 #include "pairing/pair_inputs.h"
 #include "support/registry.h"

@@ -1,11 +1,9 @@
 // Pairs the inputs, edits the files as their owner would, and takes the pair back.
 
-#include "base/edit/yaml_nodes.h"
-#include "common/file_patch.h"
+#include "common/output/file_patch.h"
 #include "pairing/pair_inputs.h"
 #include "pairing/undo/file_undo.h"
 #include "pairing/undo/undo.h"
-#include "redact/messages.h"
 #include "support/registry.h"
 
 #include <QDir>
@@ -41,13 +39,11 @@ std::string printTexts(const edit::FileTexts& files)
     return joined(files, "", [](const auto& file) { return "== " + file.first + "\n" + file.second; });
 }
 
-/// Edits that an owner can make in the single deployment and in the pair alike.
+/// Edits that an owner can make in the single deployment and in the pair alike, outside the lines that the pair
+/// changes.
 const Replacements ownersEdits{{"scrape_configs:\n", "scrape_configs: # ours\n"},
     {"scrape_interval: 15s", "scrape_interval: 20s"}, {"job_name: cranes", "job_name: winches"},
-    {"rule_files: [", "rule_files: [more/*.yml, "}, {"retention: 30d", "retention: 45d"},
-    {"retention.time=90d", "retention.time=60d"}, {"group_wait: 5s", "group_wait: 7s"},
-    {"- targets: ['localhost:9090'", "- targets: ['192.0.2.1:9090', 'localhost:9090'"},
-    {"[Service]\n", "[Service]\nNice=5\n"}, {"bin/alertmanager \\\n", "bin/alertmanager --log.level=warn \\\n"},
+    {"retention: 30d", "retention: 45d"}, {"group_wait: 5s", "group_wait: 7s"}, {"[Service]\n", "[Service]\nNice=5\n"},
     {"services:\n", "services:\n  web:\n    image: nginx\n"}, {"\nvolumes:\n", "\nvolumes:\n  pages:\n"},
     {"receivers:\n  - ", "receivers:\n  - name: nobody\n  - "}, {"for: 2m", "for: 3m"},
     {"  namespace: harbour\nspec:\n", "  namespace: harbour\n  annotations: {team: quay}\nspec:\n"}};
@@ -63,7 +59,7 @@ private Q_SLOTS:
         QTest::addColumn<QString>("name");
         QTest::addColumn<unsigned>("seed");
         for (const QString& name :
-            QDir(sourceFolder() + "/tests/pairing/inputs").entryList(QDir::Dirs | QDir::NoDotAndDotDot))
+            QDir(sourceFolder() + "/tests/deployments/pairing/inputs").entryList(QDir::Dirs | QDir::NoDotAndDotDot))
             for (unsigned seed = 0; seed < 6; ++seed)
                 QTest::addRow("%s, seed %u", qPrintable(name), seed) << name << seed;
     }
@@ -135,83 +131,63 @@ private Q_SLOTS:
             QCOMPARE(disk.read(root + "/" + path).value(), bytes);
     }
 
-    void revertsEditedFile_data()
+    void revertsOnlyUneditedLines_data()
     {
-        QTest::addColumn<QString>("file");
         QTest::addColumn<QString>("before");
         QTest::addColumn<QString>("paired");
         QTest::addColumn<QString>("edited");
         QTest::addColumn<QString>("expected");
-        QTest::addColumn<int>("droppedLine");
-        const auto row = [](const char* name, const char* file, const std::array<const char*, 4>& texts, int line = 0) {
-            QTest::newRow(name) << file << texts[0] << texts[1] << texts[2] << texts[3] << line;
+        QTest::addColumn<int>("missedLine");
+        const auto reverts = [](const char* name, const std::array<const char*, 4>& texts) {
+            QTest::newRow(name) << texts[0] << texts[1] << texts[2] << texts[3] << 0;
         };
-        row("a third target", "p.yml",
-            {"t: ['localhost:1']\n", "t: ['a:1', \"b:1\"]\n", "t: ['a:1', \"b:1\", c:1]\n",
-                "t: ['localhost:1', c:1]\n"});
-        row("a flow list became a block", "p.yml", {"t: [a]\n", "t: [a, b]\n", "t:\n- 'a'\n- 'b'\n", "t:\n- 'a'\n"});
-        row("sorted keys", "p.yml",
-            {"- t: [a]\n", "- t: [a]\n  l:\n    i: x\n", "-   l: {i: x}\n    t: [a]\n", "-   t: [a]\n"});
-        row("another flag after ours", "defaults",
-            {"ARGS=\"\"\n", "ARGS=\"--a --b\"\n", "ARGS=\"--a --b --c\"\n", "ARGS=\"--c\"\n"});
-        row("another flag between ours", "defaults",
-            {"ARGS=\"--x\"\n", "ARGS=\"--x --a --b\"\n", "ARGS=\"--x --a --c --b\"\n", "ARGS=\"--x --c\"\n"});
-        row("a continued line", "a.service",
-            {"E=x\n", "E=x \\\n  --a \\\n  --b\n", "E=x \\\n  --a \\\n  --c \\\n  --b\n", "E=x \\\n  --c\n"});
-        row("a key in an added service", "c.yml",
-            {"services:\n  a:\n    image: x\n", "services:\n  a:\n    image: x\n\n  # Ours.\n  b:\n    image: x\n",
-                "services:\n  a:\n    image: x\n\n  # Ours.\n  b:\n    image: x\n    user: me\n",
-                "services:\n  a:\n    image: x\n"},
-            6);
-        row("a volume beside ours", "c.yml",
-            {"a: 1\n", "a: 1\nvolumes:\n  b:\n", "a: 1\nvolumes:\n  b:\n  c:\n", "a: 1\nvolumes:\n  c:\n"});
-        row("a flag in the command that we spelled out", "c.yml",
-            {"a: 1\n", "a: 1\ncommand: [--config.file=x, --cluster.peer=b]\n",
-                "a: 1\ncommand: [--config.file=x, --cluster.peer=b, --y]\n",
-                "a: 1\ncommand: [--config.file=x, --y]\n"});
-        row("an alias that we wrote out", "c.yml",
+        const auto keeps = [](const char* name, const std::array<const char*, 3>& texts, int line) {
+            QTest::newRow(name) << texts[0] << texts[1] << texts[2] << texts[2] << line;
+        };
+        reverts("lines above", {"t: [a]\n", "t: [a, b]\n", "x: 1\ny: 2\nt: [a, b]\n", "x: 1\ny: 2\nt: [a]\n"});
+        reverts("a job after ours", {"- a\n", "- a\n- b\n", "- a\n- b\n- c\n", "- a\n- c\n"});
+        reverts("a line that we removed", {"- a\n- b\n- c\n", "- a\n- c\n", "- a\n- c\n- d\n", "- a\n- b\n- c\n- d\n"});
+        reverts("an alias that we wrote out",
             {"a: *x\n", "a:\n  - 1\n  - 2\n", "a:\n  - 1\n  - 2\nb: 1\n", "a: *x\nb: 1\n"});
-        row("a port beside those that a merge key brought", "c.yml",
-            {"x: &x\n  p: [1]\na:\n  <<: *x\n", "x: &x\n  p: [1]\na:\n  <<: *x\n  p: [1, 2]\n",
-                "x: &x\n  p: [1]\na:\n  <<: *x\n  p: [1, 2, 3]\n", "x: &x\n  p: [1]\na:\n  <<: *x\n  p: [1, 3]\n"});
-        row("an item that we removed", "p.yml",
-            {"t: [a, b, c]\n", "t: [a, c]\n", "t:\n  - a\n  - c\n  - d\n", "t:\n  - a\n  - b\n  - c\n  - d\n"});
-        row("our job is gone, and another is like it", "p.yml",
-            {"- {n: a, t: [x, y]}\n", "- {n: a, t: [x, y]}\n- {n: b, t: [x, y]}\n", "- {n: a, t: [x, y, z]}\n",
-                "- {n: a, t: [x, y, z]}\n"});
+        keeps("a third target", {"x: 1\nt: [a]\n", "x: 1\nt: [a, b]\n", "x: 1\nt: [a, b, c]\n"}, 2);
+        keeps("a flag between ours", {"E=x\n", "E=x \\\n  --a \\\n  --b\n", "E=x \\\n  --a \\\n  --c \\\n  --b\n"}, 1);
+        keeps("a key at the end of our service",
+            {"a:\n  i: x\n", "a:\n  i: x\nb:\n  i: y\n", "a:\n  i: x\nb:\n  i: y\n  u: me\n"}, 3);
+        keeps("an item below our key", {"a: 1\n", "a: 1\nv:\n- b\n", "a: 1\nv:\n- b\n- c\n"}, 2);
+        keeps("the owner's route shares lines with ours",
+            {"r:\n", "r:\n- n: beat\n  every: 1m\n  again: 5m\n", "r:\n- n: team\n  every: 1m\n  again: 5m\n"}, 2);
+        keeps("our line is gone, and an equal one is elsewhere",
+            {"a:\nb:\n", "a:\n  w: 1\nb:\n", "c:\n  w: 1\nd:\n  e: 1\n"}, 2);
     }
-    void revertsEditedFile()
+    void revertsOnlyUneditedLines()
     {
-        QFETCH(QString, file);
         QFETCH(QString, before);
         QFETCH(QString, paired);
         QFETCH(QString, edited);
-        QFETCH(QString, expected);
-        QFETCH(int, droppedLine);
-        const std::string name = file.toStdString();
         const pairing::RecordedPatch patch{
-            .changedFiles = {{name, pairing::recordFileUndo(name, before.toStdString(), paired.toStdString(), {})}}};
+            .changedFiles = {{"p.yml", pairing::recordFileUndo("p.yml", before.toStdString(), paired.toStdString())}}};
         const auto undo =
-            pairing::parseUndoRecord(pairing::formatUndoRecord({patch}), "r")->at(0).changedFiles.at(name);
-        const auto reverted = pairing::revertFile(name, edited.toStdString(), undo).value();
-        QCOMPARE(QString::fromStdString(reverted.text), expected);
-        QCOMPARE(reverted.droppedLines.empty() ? 0 : reverted.droppedLines.front(), droppedLine);
+            pairing::parseUndoRecord(pairing::formatUndoRecord({patch}), "r")->at(0).changedFiles.at("p.yml");
+        const auto reverted = pairing::revertFile("p.yml", edited.toStdString(), undo).value();
+        QTEST(QString::fromStdString(reverted.text), "expected");
+        QTEST(reverted.missedLines.empty() ? 0 : reverted.missedLines.front(), "missedLine");
     }
 
-    void undoesReformattedFiles()
+    /// Release 1.6 wrote the files in pairing/release_1_6, with `halab pair --apply` on a copy of the input "compose".
+    void undoesPairOfRelease16()
     {
-        const auto reformat = [](edit::FileTexts files) {
-            for (auto& [path, text] : files)
-                if (path.ends_with("ml") && path.find('/') != std::string::npos)
-                    text = yaml::formatYaml(yaml::parseResolvedYaml(text));
-            return files;
-        };
-        for (const char* name : {"compose", "debian", "units"}) {
-            const auto single = readPairInput(name);
-            const auto files = reformat(pairTexts(single, {.machines = twoMachines, .heartbeatUrl = undoHeartbeatUrl}));
-            const auto result = pairing::planUndo(deploy::readDeployment(files), {});
-            QVERIFY2(reformat(applyPairResult(files, result)) == reformat(single), printPair(result).c_str());
-        }
+        const auto single = readPairInput("compose");
+        const auto machine = makeMachineHost();
+        const auto folder = sourceFolder().toStdString() + "/tests/deployments/pairing/release_1_6/";
+        auto files = single;
+        for (const char* name : {".halab-pair", "compose.yaml", "conf/prometheus.yml"})
+            files[name] = machine->host().disk().read(folder + name).value();
+        QVERIFY(files.at(".halab-pair").starts_with("halab-pair 1\n"));
+        const auto restored = applyPairResult(files, pairing::planUndo(deploy::readDeployment(files), {}));
+        QVERIFY2(restored == single, printTexts(restored).c_str());
+        files.at("compose.yaml").insert(0, "# edited\n");
+        const auto refusal = pairing::planUndo(deploy::readDeployment(files), {}).problem;
+        QVERIFY2(refusal.ends_with("take it back by hand. Look at compose.yaml:1."), refusal.c_str());
     }
 
     void redirectsAndRestoresJobsOfEachStyle()
@@ -248,7 +224,7 @@ private Q_SLOTS:
             {"compose.yaml", "  exporter:\n", "  exporter:\n    depends_on: [prometheus-2]\n", "prometheus-2 is"});
         row("a renamed server", {"compose.yaml", "  prometheus-2:", "  spare:", "spare would be left"});
         row("a rule in our file", {"conf/high-availability.yml", "for: 5m", "for: 6m", "dropped: conf/high-"}, false);
-        row("a newer format", {".halab-pair", "halab-pair 1", "halab-pair 2", ".halab-pair:1: "});
+        row("a newer format", {".halab-pair", "halab-pair 2", "halab-pair 3", ".halab-pair:1: "});
         row("a path outside", {".halab-pair", "patch\n", "patch\nadded conf/%2E%2E/../x 0\n", ".halab-pair:4: "});
         row("an absolute path", {".halab-pair", "patch\n", "patch\nchanged /x\n", ".halab-pair:4: "});
         row("no address", {".halab-pair", "patch\n", "patch\nmachines a b\n", ".halab-pair:4: "});
@@ -275,12 +251,20 @@ private Q_SLOTS:
     void recordsNoSecret()
     {
         const std::string before = "basic_auth: {password: Kq7Zt2Lm9X}\nt: [a]\n";
-        const auto secrets = redact::findSecretsInFiles({{"p.yml", before}});
         for (const char* after : {"basic_auth: {password: Kq7Zt2Lm9X, u: b}\nt: [c]\n", "t: [a]\n"}) {
-            const auto undo = pairing::recordFileUndo("p.yml", before, after, secrets);
+            const auto undo = pairing::recordFileUndo("p.yml", before, after);
             QVERIFY(pairing::formatUndoRecord({{.changedFiles = {{"p.yml", undo}}}}).find("Zt2") == std::string::npos);
             QCOMPARE(pairing::revertFile("p.yml", after, undo).has_value(), after[0] == 'b');
         }
+    }
+
+    void lineHashesConfirmNoSecret()
+    {
+        const auto hashesWith = [](const std::string& password) {
+            const std::string text = "basic_auth: {password: " + password + "}\n";
+            return pairing::recordFileUndo("p.yml", text, text + "t: [a]\n").lineHashes;
+        };
+        QVERIFY(hashesWith("Kq7Zt2Lm9X") == hashesWith("Ab1Cd2Ef3G"));
     }
 
     void survivesDamagedRecordsAndFiles()

@@ -4,8 +4,8 @@
 #include "deploy/addressed_pairs.h"
 #include "deploy/sources/source.h"
 #include "lint/linter.h"
-#include "rootcause/deployment_drill.h"
 #include "support/registry.h"
+#include "verdict/deployment_drill.h"
 
 #include <QTest>
 
@@ -95,10 +95,10 @@ class AddressChangesTest : public QObject {
     /// Drills the deployment without a failure, which is enough to use each address.
     static drill::DrillReport drillBaseline(const deploy::DeploymentInput& deployment)
     {
-        auto input = rootcause::makeDrillInput(deployment);
+        auto input = verdict::makeDrillInput(deployment);
         if (!input)
             return {};
-        rootcause::DeploymentDrill runner(std::move(*input),
+        verdict::DeploymentDrill runner(std::move(*input),
             {.simultaneousFailures = 0,
                 .promises = {drill::DrillPromise::Notified, drill::DrillPromise::Once},
                 .isBrief = true,

@@ -7,8 +7,8 @@
 #include "explain/history/trace.h"
 #include "host/world.h"
 #include "redact/messages.h"
-#include "rootcause/deployment_drill.h"
 #include "support/registry.h"
+#include "verdict/deployment_drill.h"
 
 #include <QTest>
 
@@ -175,14 +175,13 @@ std::vector<Flaw> flaws()
     };
 }
 
-rootcause::DrillInput drillInputWith(const Flaw& flaw)
+verdict::DrillInput drillInputWith(const Flaw& flaw)
 {
     auto texts = flaw.isLab ? labTexts() : pairTexts();
     for (auto& [name, text] : texts)
         if (name.starts_with(flaw.filePrefix) && !flaw.before.empty())
             replaceAll(text, flaw.before, flaw.after);
-    auto out =
-        flaw.isLab ? rootcause::loadLabDrillInput(texts) : rootcause::makeDrillInput(deploy::readDeployment(texts));
+    auto out = flaw.isLab ? verdict::loadLabDrillInput(texts) : verdict::makeDrillInput(deploy::readDeployment(texts));
     if (!out)
         qFatal("%s", out.error().toString().c_str());
     return std::move(*out);
@@ -196,15 +195,15 @@ drill::DrillOptions optionsFor(const Flaw& flaw)
     return out;
 }
 
-std::string formatCause(const rootcause::RootCause& cause)
+std::string formatCause(const verdict::RootCause& cause)
 {
     std::string out = cause.keyword + "\n" + cause.explanation.text + "\n" + cause.advice + "\n";
     for (const auto& [location, line] : cause.locations)
         out += "@" + location.file + ": " + line + "\n";
-    for (const auto& lines : cause.repair.value_or(rootcause::DrillRepair{}).changedLines)
+    for (const auto& lines : cause.repair.value_or(verdict::DrillRepair{}).changedLines)
         out += joined(lines.before, "", [](const auto& line) { return "-" + line + "\n"; }) +
             joined(lines.after, "", [](const auto& line) { return line + "\n"; });
-    for (const auto& setting : cause.repair.value_or(rootcause::DrillRepair{}).settings)
+    for (const auto& setting : cause.repair.value_or(verdict::DrillRepair{}).settings)
         out += setting.key + "=" + setting.value + "\n";
     return out + (cause.repair ? cause.repair->resultText : "");
 }
@@ -222,7 +221,7 @@ explain::NotificationStory storyOf(const explain::DiagnosisReport& report, const
 }
 
 void verifyExplanationMatchesFinding(
-    const drill::Scenario& scenario, const drill::DrillFinding& finding, const rootcause::RootCause& cause)
+    const drill::Scenario& scenario, const drill::DrillFinding& finding, const verdict::RootCause& cause)
 {
     std::vector<Event> events;
     QVERIFY(drill::replayRun(scenario, finding.run, [&](const Event& event) { events.push_back(event); }));
@@ -259,7 +258,7 @@ std::string causeOfDuplicate(const edit::FileTexts& texts, const std::vector<dri
         .simultaneousFailures = 0, .promises = {DrillPromise::Once, DrillPromise::Noticed}, .cores = 1};
     if (!failures.empty())
         options.explicitFailures = {failures};
-    rootcause::DeploymentDrill drill(rootcause::makeDrillInput(deploy::readDeployment(texts)).value(), options);
+    verdict::DeploymentDrill drill(verdict::makeDrillInput(deploy::readDeployment(texts)).value(), options);
     while (!drill.advance()) { }
     const auto result = drill.result();
     return result.causes.empty() ? result.report.headline : result.causes.front().keyword;
@@ -282,11 +281,11 @@ private Q_SLOTS:
     {
         QFETCH(const int, number);
         const auto flaw = causes_test::flaws().at(std::size_t(number));
-        rootcause::DeploymentDrill drill(causes_test::drillInputWith(flaw), causes_test::optionsFor(flaw));
+        verdict::DeploymentDrill drill(causes_test::drillInputWith(flaw), causes_test::optionsFor(flaw));
         while (!drill.advance()) { }
         const auto drilled = drill.result();
         QVERIFY2(drilled.causes.size() == 1 && drilled.causeOf(0) != nullptr, drilled.report.headline.c_str());
-        const rootcause::RootCause& cause = drilled.causes.front();
+        const verdict::RootCause& cause = drilled.causes.front();
         const std::string causeText = causes_test::formatCause(cause);
         QVERIFY2(explain::findCause(cause.keyword), cause.keyword.c_str());
         QVERIFY2(cause.keyword == flaw.keyword && causeText.find("@" + flaw.location) != std::string::npos,
@@ -311,12 +310,12 @@ private Q_SLOTS:
     void marksInsufficientRepairAsNotWorking()
     {
         const auto flaws = causes_test::flaws();
-        const auto withTwoFlaws = rootcause::withRepairApplied(causes_test::drillInputWith(flaws.at(2)),
+        const auto withTwoFlaws = verdict::withRepairApplied(causes_test::drillInputWith(flaws.at(2)),
             {{.location = {.file = "west/prometheus.yml", .line = 17, .column = 1},
                 .before = "- mill.yml\n",
                 .after = {}}});
         QVERIFY2(withTwoFlaws, withTwoFlaws ? "" : withTwoFlaws.error().message.c_str());
-        rootcause::DeploymentDrill drill(*withTwoFlaws, causes_test::optionsFor(flaws.front()));
+        verdict::DeploymentDrill drill(*withTwoFlaws, causes_test::optionsFor(flaws.front()));
         drill.finish();
         const auto cause = drill.result().causes.at(0);
         QVERIFY2(cause.repair && !cause.repair->isEffective, causes_test::formatCause(cause).c_str());
@@ -337,7 +336,7 @@ private Q_SLOTS:
         auto texts = causes_test::pairTexts();
         texts["west/mill.yml"] = "groups:\n- name: mill\n  rules: []\n";
         replaceAll(texts["west/prometheus.yml"], "- own.yml\n", "");
-        rootcause::DeploymentDrill drill(rootcause::makeDrillInput(deploy::readDeployment(texts)).value(),
+        verdict::DeploymentDrill drill(verdict::makeDrillInput(deploy::readDeployment(texts)).value(),
             causes_test::optionsFor(causes_test::flaws().front()));
         drill.finish();
         const auto cause = drill.result().causes.at(0);
@@ -355,7 +354,7 @@ private Q_SLOTS:
                 "{matchers: [alertname=MillBurns], receiver: smith}");
             texts[side + "/horn.yml"] += "- {name: smith, pagerduty_configs: [{routing_key: anvil}]}\n";
         }
-        rootcause::DeploymentDrill drill(rootcause::makeDrillInput(deploy::readDeployment(texts)).value(),
+        verdict::DeploymentDrill drill(verdict::makeDrillInput(deploy::readDeployment(texts)).value(),
             {.promises = {causes_test::DrillPromise::Noticed},
                 .kinds = {causes_test::FailureKind::FailingReceiver},
                 .isBrief = true,
@@ -373,7 +372,7 @@ private Q_SLOTS:
         auto texts = causes_test::labTexts();
         texts["lab.yaml"] += "timings:\n  classroom: {files: {/horn.yml: {route.group_wait: 2s}}}\n";
         const auto hasShortWait = [&](const char* timing) {
-            const auto input = rootcause::loadLabDrillInput(texts, timing).value();
+            const auto input = verdict::loadLabDrillInput(texts, timing).value();
             return std::ranges::find(input.cluster.nodes, "horn-east", &lab::NodeSpec::name)
                        ->files.at("/horn.yml")
                        .find("group_wait") != std::string::npos;
@@ -385,7 +384,7 @@ private Q_SLOTS:
     {
         const causes_test::Flaw flaw{"", "west", "bell.example", "gong.example",
             {causes_test::killFailure("horn-east")}, drill::DrillPromise::Notified, "", ""};
-        rootcause::DeploymentDrill drill(causes_test::drillInputWith(flaw), causes_test::optionsFor(flaw));
+        verdict::DeploymentDrill drill(causes_test::drillInputWith(flaw), causes_test::optionsFor(flaw));
         drill.finish();
         const std::string cause = causes_test::formatCause(drill.result().causes.at(0));
         QVERIFY2(cause.find("@west/horn.yml: - url: http://gong.example") != std::string::npos, cause.c_str());
@@ -409,7 +408,7 @@ private Q_SLOTS:
                 "  eye-" + side +
                     ":\n    command: [--config.file=/etc/prometheus/prometheus.yml, --rules.alert.resend-delay=10m]\n");
         }
-        rootcause::DeploymentDrill drill(rootcause::makeDrillInput(deploy::readDeployment(texts)).value(),
+        verdict::DeploymentDrill drill(verdict::makeDrillInput(deploy::readDeployment(texts)).value(),
             {.promises = {causes_test::DrillPromise::Noticed},
                 .explicitFailures = {{causes_test::killFailure("eye-east"), causes_test::killFailure("eye-west")}},
                 .isBrief = true,
@@ -423,10 +422,29 @@ private Q_SLOTS:
             causeText.c_str());
     }
 
+    static void diagnosesFailureAlertThatWaitsInItsGroup()
+    {
+        auto texts = causes_test::pairTexts();
+        for (const std::string side : {"east", "west"}) {
+            texts[side + "/own.yml"] += "  - alert: MillThere\n    expr: scrape_duration_seconds{job=\"mill\"} >= 0\n";
+            replaceAll(texts[side + "/horn.yml"], "group_by: [alertname]", "group_interval: 30m");
+        }
+        verdict::DeploymentDrill drill(verdict::makeDrillInput(deploy::readDeployment(texts)).value(),
+            {.promises = {causes_test::DrillPromise::Noticed},
+                .explicitFailures = {{causes_test::killFailure("horn-east")}},
+                .isBrief = true,
+                .cores = 1});
+        drill.finish();
+        const auto drilled = drill.result();
+        QVERIFY2(drilled.causes.size() == 1, drilled.report.headline.c_str());
+        QVERIFY2(drilled.causes.front().keyword == "shared-group" && drilled.causes.front().isAdviceProven(),
+            causes_test::formatCause(drilled.causes.front()).c_str());
+    }
+
     void reportsSkippedCauseAnalysis()
     {
         const auto flaw = causes_test::flaws().front();
-        rootcause::DeploymentDrill drill(causes_test::drillInputWith(flaw), causes_test::optionsFor(flaw));
+        verdict::DeploymentDrill drill(causes_test::drillInputWith(flaw), causes_test::optionsFor(flaw));
         drill.finish({}, [&] { return drill.runCount() > 1 && drill.completedRunCount() == drill.runCount(); });
         const auto drilled = drill.result();
         QVERIFY(!drilled.report.findings.empty() && drilled.causeOf(0) == nullptr);
@@ -438,7 +456,7 @@ private Q_SLOTS:
         auto texts = causes_test::pairTexts();
         replaceAll(texts["east/prometheus.yml"], "- own.yml", "- /elsewhere/own.yml");
         replaceAll(texts["compose.yaml"], "'/srv/eye-east:/prometheus'", "'/srv/rules:/elsewhere'");
-        rootcause::DeploymentDrill drill(rootcause::makeDrillInput(deploy::readDeployment(texts)).value(),
+        verdict::DeploymentDrill drill(verdict::makeDrillInput(deploy::readDeployment(texts)).value(),
             {.explicitFailures = {{causes_test::killFailure("horn-west")}}, .isBrief = true, .cores = 1});
         drill.finish();
         const auto report = drill.result().report;
@@ -452,7 +470,7 @@ private Q_SLOTS:
     {
         auto texts = causes_test::pairTexts();
         replaceAll(texts["compose.yaml"], ", '/srv/horn-east:/alertmanager'", "");
-        const auto input = rootcause::makeDrillInput(deploy::readDeployment(texts)).value();
+        const auto input = verdict::makeDrillInput(deploy::readDeployment(texts)).value();
         QVERIFY(std::ranges::all_of(input.cluster.nodes, &lab::NodeSpec::hasVolume));
         QVERIFY(joined(input.untestedNotes).find("the data of horn-east are gone") != std::string::npos);
     }
@@ -461,9 +479,9 @@ private Q_SLOTS:
     {
         auto texts = causes_test::pairTexts();
         texts.erase("west/horn.yml");
-        const auto input = rootcause::makeDrillInput(deploy::readDeployment(texts));
+        const auto input = verdict::makeDrillInput(deploy::readDeployment(texts));
         QVERIFY(!input && input.error().message.find("horn-west was not read") != std::string::npos);
-        QVERIFY(!rootcause::withRepairApplied(causes_test::drillInputWith(causes_test::flaws().front()),
+        QVERIFY(!verdict::withRepairApplied(causes_test::drillInputWith(causes_test::flaws().front()),
             {{.location = {.file = "west/own.yml", .line = 1, .column = 1}, .before = "other", .after = {}}}));
     }
 

@@ -1,37 +1,38 @@
 // Judges seeded designs that are built through the editor's forms. A sound design and its exports must be green. A
 // design with one planted flaw must get a known cause, and become green by the offered fixes.
 
-#include "base/ranges.h"
 #include "export/export_support.h"
 #include "lint/linter.h"
-#include "rootcause/judge.h"
 #include "support/random_designs.h"
 #include "support/registry.h"
 #include "support/sweep.h"
+#include "verdict/judge.h"
+
+#include <algorithm>
 
 using namespace halab;
 using namespace halab::test;
 
 namespace design_sweep_test {
 
-using drill::VerdictTone, rootcause::JudgeDepth;
+using drill::VerdictTone, verdict::JudgeDepth;
 
 constexpr unsigned soundDesignCount = 28, designsPerFlaw = 8;
 constexpr std::array sampledSeeds{2U, 29U, 32U, 35U, 66U}; ///< One sound design, and four flaws.
 
 struct Judgement {
-    rootcause::DrillInput input;
-    rootcause::DeploymentDrillResult result = {};
+    verdict::DrillInput input;
+    verdict::DeploymentDrillResult result = {};
     drill::ClusterVerdict verdict = {};
 };
 
-Judgement judge(Result<rootcause::DrillInput> input, JudgeDepth depth)
+Judgement judge(Result<verdict::DrillInput> input, JudgeDepth depth)
 {
     if (!input)
         return {.input = {}, .verdict = {.sentence = input.error().toString()}};
     drill::DrillOptions options = optionsFor(depth);
     options.cores = 1;
-    rootcause::DeploymentDrill drill(*input, options);
+    verdict::DeploymentDrill drill(*input, options);
     drill.finish();
     Judgement out{.input = std::move(*input), .result = drill.result()};
     out.verdict = makeVerdict(out.result);
@@ -42,7 +43,7 @@ edit::FileTexts filesOf(const lab::ClusterDesign& design) { return generateDesig
 
 Judgement judgeDesign(const lab::ClusterDesign& design, JudgeDepth depth)
 {
-    return judge(rootcause::loadLabDrillInput(filesOf(design)), depth);
+    return judge(verdict::loadLabDrillInput(filesOf(design)), depth);
 }
 
 std::string describeSentenceAndRows(const drill::ClusterVerdict& verdict)
@@ -90,7 +91,7 @@ std::string listWarningsOfExports(const lab::ClusterDesign& design)
     return out;
 }
 
-Status applyFix(lab::ClusterDesign& design, const rootcause::ProblemFix& fix)
+Status applyFix(lab::ClusterDesign& design, const verdict::ProblemFix& fix)
 {
     if (const auto* gesture = std::get_if<lab::DesignEdit>(&fix)) {
         HALAB_TRY(applyDesignEdit(design, *gesture));
@@ -139,7 +140,7 @@ private Q_SLOTS:
     {
         QTest::addColumn<unsigned>("seed");
         for (unsigned seed = 0; seed < design_sweep_test::soundDesignCount; ++seed)
-            if (isWholeSweep() || containsValue(design_sweep_test::sampledSeeds, seed))
+            if (isWholeSweep() || std::ranges::contains(design_sweep_test::sampledSeeds, seed))
                 QTest::addRow("seed %u", seed) << seed;
     }
     /// Checks each export, but drills only one, because a drill takes many seconds.
@@ -155,7 +156,7 @@ private Q_SLOTS:
 
         const exports::ExportTarget& target = exports::exportTargets()[seed % exports::exportTargets().size()];
         const auto exported =
-            judge(rootcause::makeDrillInput(exportAndFillIn(built.design(), target).value()), JudgeDepth::EachMoment);
+            judge(verdict::makeDrillInput(exportAndFillIn(built.design(), target).value()), JudgeDepth::EachMoment);
         const std::string failure = std::string(target.name) + ": " + describeVerdict(exported.verdict) +
             "design: " + describeVerdict(designed) + built.log();
         QVERIFY2(exported.result.report.outcome == drill::DrillReport::Outcome::NothingFound, failure.c_str());
@@ -170,7 +171,7 @@ private Q_SLOTS:
         unsigned seed = design_sweep_test::soundDesignCount;
         for (unsigned round = 0; round < design_sweep_test::designsPerFlaw; ++round)
             for (std::size_t i = 0; i < designFlawNames.size(); ++i, ++seed)
-                if (isWholeSweep() || containsValue(design_sweep_test::sampledSeeds, seed))
+                if (isWholeSweep() || std::ranges::contains(design_sweep_test::sampledSeeds, seed))
                     QTest::addRow("%s, seed %u", designFlawNames.at(i), seed) << i << seed;
     }
     void flawIsExplainedAndFixed()
@@ -191,7 +192,7 @@ private Q_SLOTS:
             for (const drill::VerdictProblem& problem : problems)
                 QVERIFY2(!problem.causeId.empty() && problem.causeId != "unknown", failure.c_str());
             const auto isExpected = [&](const drill::VerdictProblem& problem) {
-                return containsValue(expectedCausesOf(DesignFlaw(flawIndex)), problem.causeId);
+                return std::ranges::contains(expectedCausesOf(DesignFlaw(flawIndex)), problem.causeId);
             };
             // Long intervals delay an alert only if its cause begins between the scrapes of two replicas.
             if (fixCount == 0 && DesignFlaw(flawIndex) == DesignFlaw::SlowIntervals)
@@ -201,7 +202,7 @@ private Q_SLOTS:
             if (judged.verdict.tone == VerdictTone::Good)
                 break;
             QVERIFY2(!problems.empty() && fixCount < fixesMax, failure.c_str());
-            std::optional<rootcause::ProblemFix> fix;
+            std::optional<verdict::ProblemFix> fix;
             for (std::size_t i = 0; i < problems.size() && !fix; ++i)
                 fix = findFix(judged.input, judged.result, problems[i]);
             QVERIFY2(fix && applyFix(design, *fix), failure.c_str());

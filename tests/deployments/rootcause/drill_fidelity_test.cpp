@@ -14,16 +14,16 @@ using namespace halab::drill;
 using namespace halab::test::ferry;
 using namespace std::chrono_literals;
 
-rootcause::DeploymentDrillResult runDrill(const edit::FileTexts& files, DrillOptions options)
+verdict::DeploymentDrillResult runDrill(const edit::FileTexts& files, DrillOptions options)
 {
     options.simultaneousFailures = 0;
     options.cores = 1;
-    rootcause::DeploymentDrill drill(rootcause::makeDrillInput(deploy::readDeployment(files)).value(), options);
+    verdict::DeploymentDrill drill(verdict::makeDrillInput(deploy::readDeployment(files)).value(), options);
     drill.finish();
     return drill.result();
 }
 
-QString describeResult(const rootcause::DeploymentDrillResult& result)
+QString describeResult(const verdict::DeploymentDrillResult& result)
 {
     std::string out =
         result.report.headline + " " + result.report.summary + "\n" + joined(result.report.caveats) + "\n";
@@ -163,7 +163,7 @@ private Q_SLOTS:
                 .explicitFailures = entry.failures,
                 .isBrief = entry.promise != halab::drill::DrillPromise::Truthful});
         const QString text = drill_fidelity::describeResult(result);
-        const std::string causes = halab::joined(result.causes, " ", &halab::rootcause::RootCause::keyword);
+        const std::string causes = halab::joined(result.causes, " ", &halab::verdict::RootCause::keyword);
         QVERIFY2(result.report.isComplete && causes == entry.causes && text.contains(entry.text),
             qPrintable(causes.c_str() + (": " + text)));
     }

@@ -4,8 +4,8 @@
 #include "deploy/ferry_deployments.h"
 #include "drill/delivery_survey.h"
 #include "lint/linter.h"
-#include "rootcause/baseline_findings.h"
 #include "support/registry.h"
+#include "verdict/baseline_findings.h"
 
 #include <QTest>
 
@@ -96,7 +96,7 @@ class DrillMutantsTest : public QObject {
     static halab::drill::DrillReport drillUntilLoss(const halab::edit::FileTexts& files)
     {
         namespace drill = halab::drill;
-        auto input = halab::rootcause::makeDrillInput(halab::deploy::readDeployment(files));
+        auto input = halab::verdict::makeDrillInput(halab::deploy::readDeployment(files));
         if (!input)
             return {.headline = input.error().toString()};
         // A drill starts with this review and reports all of its losses, so the long baseline run can be skipped.
@@ -105,7 +105,7 @@ class DrillMutantsTest : public QObject {
             if (!review.losses.empty())
                 return {.outcome = Outcome::Broken, .headline = review.losses.front().finding.headline};
         }
-        halab::rootcause::DeploymentDrill runner(std::move(*input),
+        halab::verdict::DeploymentDrill runner(std::move(*input),
             {.promises = {drill::DrillPromise::Notified},
                 .kinds = {drill::DrillFailure::Kind::MachineOff},
                 .isBrief = true,

@@ -10,16 +10,16 @@
 #include "lint/linter.h"
 #include "lint/tried_repairs.h"
 #include "oracle/processes.h"
-#include "rootcause/deployment_drill.h"
-#include "rootcause/drill_input.h"
 #include "support/registry.h"
+#include "verdict/deployment_drill.h"
+#include "verdict/drill_input.h"
 
 #include <QtTest>
 
 using namespace halab;
 using namespace halab::deploy;
 using namespace halab::convert;
-using namespace halab::rootcause;
+using namespace halab::verdict;
 
 class RepositoriesTest : public QObject {
     Q_OBJECT

@@ -1,7 +1,6 @@
 // Changes the test deployments at random, and checks that no change makes the drill pass on a guess. HALAB_SEED chooses
 // the changes, and HALAB_CASES how many each deployment gets.
 
-#include "base/ranges.h"
 #include "deploy/ferry_deployments.h"
 #include "export/export_support.h"
 #include "lint/linter.h"
@@ -30,10 +29,10 @@ class VerdictPropertiesTest : public QObject {
     /// Drills the loss of each machine.
     static Outcome outcomeOf(const Texts& files)
     {
-        auto input = rootcause::makeDrillInput(deploy::readDeployment(files));
+        auto input = verdict::makeDrillInput(deploy::readDeployment(files));
         if (!input)
             return Outcome::NotEvaluated;
-        rootcause::DeploymentDrill runner(std::move(*input),
+        verdict::DeploymentDrill runner(std::move(*input),
             {.promises = {drill::DrillPromise::Notified},
                 .kinds = {drill::DrillFailure::Kind::MachineOff},
                 .isBrief = true,
@@ -84,7 +83,7 @@ private Q_SLOTS:
     {
         m_deployments = {
             {"ferry compose", test::ferry::composeFiles()}, {"ferry operator", test::ferry::operatorFiles()}};
-        const QDir root(test::sourceFolder() + "/tests/deploy/deployments");
+        const QDir root(test::sourceFolder() + "/tests/deployments/deploy/deployments");
         for (const QFileInfo& folder : root.entryInfoList(QDir::Dirs | QDir::NoDotAndDotDot)) {
             const std::string path = folder.filePath().toStdString();
             const auto collected = deploy::collectFiles(makeMachineHost()->host().disk(), {path});

@@ -12,7 +12,10 @@ using namespace halab;
 class RouteTestsTest : public QObject {
     Q_OBJECT
 
-    static QString fixtureFolder() { return test::sourceFolder() + QStringLiteral("/tests/deploy/notifications/"); }
+    static QString fixtureFolder()
+    {
+        return test::sourceFolder() + QStringLiteral("/tests/deployments/deploy/notifications/");
+    }
 
     static std::string readFileText(const QString& path)
     {

@@ -43,7 +43,67 @@ class AudienceTest : public QObject {
         return progress;
     }
 
+    /// Returns the screen that reveals the answer to test::sampleVote().
+    static AudienceScreen answerScreen()
+    {
+        auto question = *test::sampleVote().question;
+        question.rightAnswers = {"right"};
+        question.reason = "Gossip.";
+        return {.title = "Lab", .answered = {question}};
+    }
+
 private Q_SLOTS:
+    static void tellsEachVoterTheAnswerOnlyAfterTheReveal()
+    {
+        Audience audience;
+        audience.show(test::sampleVote());
+        audience.cast("a", {"x/how", "0"});
+        audience.cast("b", {"x/how", "1"});
+        QVERIFY(audience.ballotFor("a").results.empty());
+        audience.show(answerScreen());
+        audience.show({.title = "Lab", .caption = "The next scene"});
+        const auto resultOf = [&](const char* voter) { return audience.ballotFor(voter).results.at(0); };
+        QVERIFY((resultOf("a") == BallotResult{"How many?", "One", "Gossip.", "None", false}));
+        QVERIFY(resultOf("b").isRight && resultOf("c").ownAnswer.empty());
+        audience.show(test::sampleVote());
+        QVERIFY(audience.ballotFor("a").results.empty());
+    }
+
+    static void refusesNumberOutsideTheRange_data()
+    {
+        QTest::addColumn<QString>("counted");
+        for (const char* refused : {"11", "999999999999", "1.5", "-1", "two"})
+            QTest::newRow(refused) << "";
+        QTest::newRow("2 ") << "2";
+        QTest::newRow("10,0") << "10";
+    }
+    static void refusesNumberOutsideTheRange()
+    {
+        QFETCH(const QString, counted);
+        Audience audience;
+        audience.show(
+            {.question = PollQuestion{.lab = "x", .id = "n", .max = 10, .isWholeNumber = true}, .isOpen = true});
+        audience.cast("a", {"x/n", QTest::currentDataTag()});
+        QCOMPARE(audience.ballotFor("a").answer, counted.toStdString());
+        QCOMPARE(audience.ballotFor("a").refusal, counted.isEmpty() ? "Enter a whole number from 0 to 10." : "");
+    }
+
+    static void saysThatALateChangeDoesNotCount()
+    {
+        Audience audience;
+        auto screen = test::sampleVote();
+        audience.show(screen);
+        audience.cast("a", {"x/how", "0"});
+        screen.isOpen = false;
+        audience.show(screen);
+        audience.cast("a", {"x/how", "0"}); // a repeated request
+        QCOMPARE(audience.ballotFor("a").refusal, "");
+        audience.cast("a", {"x/how", "1"});
+        QVERIFY(audience.ballotFor("a").answer == "0" && !audience.ballotFor("a").refusal.empty());
+        audience.show(test::sampleVote());
+        QCOMPARE(audience.ballotFor("a").refusal, "");
+    }
+
     static void countsTheLastVoteOfEachVoterWhileOpen()
     {
         for (const unsigned seed : {1U, 2U, 3U}) {
@@ -115,9 +175,10 @@ private Q_SLOTS:
         roster.showToAudience(test::sampleVote());
         for (const char* voter : {"a", "b", "c"})
             roster.audience().cast(voter, {"x/how", *voter == 'a' ? "0" : "1"});
+        roster.showToAudience(answerScreen());
         Roster restored({}, {});
         restored.restore(parseSavedClass(serializeClass(roster, start)).value());
-        QVERIFY(formatResultsCsv(restored).ends_with("\r\n,audience,x,,,,,,,\"right: 2; wrong: 1\"\r\n"));
+        QVERIFY(formatResultsCsv(restored).ends_with("\r\n,audience,x,,,,,,,\"None: 1; One (right): 2\"\r\n"));
         restored.showToAudience(test::sampleVote());
         QCOMPARE(restored.audience().ballotFor("b").answer, "1");
     }

@@ -29,7 +29,6 @@ class LessonTest : public QObject {
         int joinCount = 0, disconnectCount = 0, reconnectCount = 0;
         bool isFrozen = false, isWatched = false;
         int viewRequestCount = 0; ///< how often a view of the student's lab was requested
-        bool isLegacyClient = false; ///< an older client that cannot send a view of its lab
         std::string endReason;
     };
 
@@ -67,18 +66,22 @@ class LessonTest : public QObject {
         void joinClass(FakeStudent& student, Host& host, const std::string& ticket)
         {
             auto* raw = &student;
-            student.attendance = std::make_unique<ClassClient>(test::makeHostTransport(host, Endpoint{"teacher", defaultClassPort}),
-                JoinRequest{.name = "Pupil", .ticket = ticket},
-                ClassClient::Callbacks{.onJoined = [raw](const JoinResponse& welcome) { raw->welcome = welcome, ++raw->joinCount; },
-                    .onCommand = [raw](const TeacherCommand& command) { raw->commands.push_back(command); },
-                    .onFrozenChanged = [raw](bool on) { raw->isFrozen = on; },
-                    .onConnectionLost = [raw](const std::string&) { ++raw->disconnectCount; },
-                    .onReconnected = [raw] { ++raw->reconnectCount; },
-                    .onEnded = [raw](const std::string& message) { raw->endReason = message; },
-                    .onWatchedChanged = [raw](bool on) { raw->isWatched = on; },
-                    .captureLabPreview = raw->isLegacyClient
-                        ? std::function<LabPreview()>()
-                        : [raw] { return LabPreview{.elapsedSeconds = ++raw->viewRequestCount, .nodes = {{.name = raw->host}}}; }});
+            student.attendance =
+                std::make_unique<ClassClient>(test::makeHostTransport(host, Endpoint{"teacher", defaultClassPort}),
+                    JoinRequest{.name = "Pupil", .ticket = ticket},
+                    ClassClient::Callbacks{
+                        .onJoined = [raw](const JoinResponse& welcome) { raw->welcome = welcome, ++raw->joinCount; },
+                        .onCommand = [raw](const TeacherCommand& command) { raw->commands.push_back(command); },
+                        .onFrozenChanged = [raw](bool on) { raw->isFrozen = on; },
+                        .onConnectionLost = [raw](const std::string&) { ++raw->disconnectCount; },
+                        .onReconnected = [raw] { ++raw->reconnectCount; },
+                        .onEnded = [raw](const std::string& message) { raw->endReason = message; },
+                        .onWatchedChanged = [raw](bool on) { raw->isWatched = on; },
+                        .captureLabPreview =
+                            [raw] {
+                                return LabPreview{
+                                    .elapsedSeconds = ++raw->viewRequestCount, .nodes = {{.name = raw->host}}};
+                            }});
             student.attendance->setProgress(student.progress);
         }
 
@@ -233,22 +236,6 @@ private Q_SLOTS:
         const int sent = second.viewRequestCount;
         lesson.runFor(5s);
         QCOMPARE(second.viewRequestCount, sent);
-    }
-
-    void legacyClientCannotBeWatched()
-    {
-        ClassroomFixture lesson(1);
-        lesson.runFor(2s);
-        auto& student = *lesson.students.front();
-        student.isLegacyClient = true;
-        lesson.joinClass(student, *lesson.world->host(student.host), student.welcome.ticket);
-        lesson.runFor(Roster::takeoverTimeout + 2s);
-        auto& roster = lesson.server->roster();
-        roster.watch(student.welcome.seat);
-        QVERIFY(!roster.cannotBeWatched());
-        lesson.runFor(6s);
-        QVERIFY(roster.cannotBeWatched() && !roster.labPreview());
-        QVERIFY(lesson.isUpToDateInRoster(student));
     }
 
     /// The client is closed and reopened. It presents the ticket that it received when it first joined, and gets its

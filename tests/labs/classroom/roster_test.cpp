@@ -118,7 +118,7 @@ private Q_SLOTS:
         QCOMPARE(requestSeat("", "a"), 1);
         QCOMPARE(requestSeat("of another class", "a"), 1);
         QCOMPARE(requestSeat("", "b"), 2); // another student with the same name
-        QCOMPARE(requestSeat("", ""), 3); // older clients send no clientId
+        QCOMPARE(requestSeat("", ""), 3); // an empty ID identifies nobody
         QCOMPARE(requestSeat("", ""), 4);
         fixture.roster.remove(1);
         QCOMPARE(requestSeat("", "a"), 5);
@@ -252,6 +252,7 @@ private Q_SLOTS:
         QCOMPARE(QString::fromStdString(formatResultsCsv(fixture.roster)),
             QStringLiteral("seat,name,exercise,steps done,steps,points,minutes,hints taken,hints sent,why\r\n"
                            "1,'=Anna,x,4,4,95,5,0,0,\"a, b\"\r\n"));
+        QVERIFY(formatResultsCsv(fixture.roster).starts_with("\xef\xbb\xbfseat,")); // QString drops the byte order mark
         QCOMPARE(fixture.seat(1).activityLog.back().kind, SeatActivity::Kind::ExerciseDone);
     }
 

@@ -218,20 +218,8 @@ private Q_SLOTS:
         QVERIFY(downloadError(task).contains(u"with a seat"));
     }
 
-    /// Classroom messages and a saved class must still be accepted in the JSON format of earlier HA Lab releases.
-    void acceptsLegacyMessagesAndSavedClass()
+    void opensSavedClassOfEarlierRelease()
     {
-        ClassroomFixture fixture;
-        auto& roster = fixture.server->roster();
-        const auto welcome = roster.join(
-            *parseJoinRequest("{\"name\":\"Old\",\"ticket\":\"\",\"attempt\":\"12\"}"), fixture.server->now());
-        const auto report = parseStudentReport(
-            "{\"ticket\":\"" + welcome->ticket + "\",\"seen\":0,\"progress\":{\"lab\":\"a\",\"steps\":3}}");
-        QVERIFY(roster.report(*report, fixture.server->now()));
-        QVERIFY(!fixture.firstSeat().canDownloadLabs);
-        const auto old =
-            parseJoinResponse("{\"ticket\":\"t\",\"seat\":1,\"task\":{\"lab\":\"a\",\"timing\":\"\",\"step\":0}}");
-        QVERIFY(old->task == ClassTask{.lab = "a"});
         const auto saved =
             parseSavedClass("{\"at\":1e12,\"task\":{\"lab\":\"a\",\"digest\":\"../x\"},\"seats\":[{\"seat\":1,"
                             "\"ticket\":\"t\",\"name\":\"Old\",\"joined\":1e12}]}");

@@ -49,6 +49,7 @@ private Q_SLOTS:
         row("an unnoticed split", GossipLink, "kkukub", "nobody notices, error");
         row("the only machine", Machine, "u-kkkk", "no page, warning");
         row("the only machine, without a heartbeat", Machine, "u-kkkb", "no page, error");
+        row("both replicas", TwoParts, "kkkkkk u-kkkk", "no page, warning");
         row("a receiver that refuses", Receiver, "u-kkku", "");
         row("a receiver that refuses unnoticed", Receiver, "u-kkkb", "nobody notices, error");
         row("a sound baseline", Nothing, "kkkkk-", "");

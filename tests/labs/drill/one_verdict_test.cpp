@@ -85,7 +85,7 @@ private Q_SLOTS:
     {
         writeDesign("flawed", "      - alertmanager-2:9093\n", "");
         const QString drilled = runHalab("drill @flawed", 1);
-        QVERIFY2(drilled.startsWith("One failure is enough to lose") && drilled.count("  Why: ") == 1 &&
+        QVERIFY2(drilled.contains("\n\nOne failure is enough to lose") && drilled.count("  Why: ") == 1 &&
                 drilled.contains("sends no alerts to alertmanager-2") &&
                 rowsOf(drilled).contains("An Alertmanager: no page"),
             qPrintable(drilled));

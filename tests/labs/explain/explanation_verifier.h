@@ -1,7 +1,8 @@
 #pragma once
 
 // Checks a NotificationExplanation against the trace of the lab in traced_lab.h. The verifier is an independent oracle
-// and shares no logic with engine/explain. It reconstructs the two explained notifications from the raw trace events.
+// and shares no logic with engine/labs/explain. It reconstructs the two explained notifications from the raw trace
+// events.
 
 #include "explain/story.h"
 #include "host/vocabulary.h"

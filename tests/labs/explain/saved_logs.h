@@ -229,6 +229,7 @@ template <class Row> void forEachSavedLogFormat(Row addRow)
         lines, [](const PodLogLine& line) { return "[pod/" + line.pod + "/alertmanager] " + line.text + "\n"; });
     addRow("kubectl logs --prefix", kubectl, "am-0, am-1");
     addRow("UTF-16", asUtf16(kubectl), "am-0, am-1");
+    addRow("UTF-8 with a byte order mark", "\xef\xbb\xbf" + kubectl, "am-0, am-1");
     addRow("docker compose",
         formatLines(lines, [](const PodLogLine& line) { return line.pod + "  | " + line.text + "\n"; }), "am-0, am-1");
     std::string pod;

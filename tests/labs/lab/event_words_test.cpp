@@ -18,7 +18,7 @@ namespace {
 
 /// Returns the values of the string constants that the header at `path` defines in the given namespace.
 QStringList vocabularyConstants(
-    const QString& namespaceName, const QString& path = QStringLiteral("/engine/host/vocabulary.h"))
+    const QString& namespaceName, const QString& path = QStringLiteral("/engine/core/host/vocabulary.h"))
 {
     QFile file(QString::fromStdString(test::lab::sourceFolder()) + path);
     if (!file.open(QIODevice::ReadOnly))
@@ -66,8 +66,8 @@ private Q_SLOTS:
     void everyKindAndReasonHasText()
     {
         const auto kinds = vocabularyConstants(QStringLiteral("kind")) +
-            vocabularyConstants(QStringLiteral("kind"), QStringLiteral("/engine/cluster/design/vocabulary.h")) +
-            vocabularyConstants(QStringLiteral("kind"), QStringLiteral("/engine/exercise/vocabulary.h"));
+            vocabularyConstants(QStringLiteral("kind"), QStringLiteral("/engine/labs/cluster/design/vocabulary.h")) +
+            vocabularyConstants(QStringLiteral("kind"), QStringLiteral("/engine/labs/exercise/vocabulary.h"));
         const auto reasons = vocabularyConstants(QStringLiteral("reason"));
         QVERIFY2(kinds.size() > 50 && reasons.size() > 15, "the vocabulary could not be read");
         QCOMPARE(tableKeys(eventTemplates()), sortedStrings(kinds));

@@ -119,7 +119,7 @@ private Q_SLOTS:
             "hook: {kind: receiver, publish: {8080: 80}}\n    spare: {kind: receiver, publish: {8080: 80}}", "lab/lab.yaml:12:12", "both published on port 80");
         row("an unknown flag", "hook: {kind: receiver}", "hook: {kind: alertmanager, args: {cluster.pier: x}}", "lab/lab.yaml:11:11", "hook: unknown long flag '--cluster.pier'");
         row("a file that is not there", "hook: {kind: receiver}", "hook: {kind: receiver, files: {/x: gone.yml}}", "lab/lab.yaml:11:40", "the file “gone.yml” for hook cannot be read");
-        row("not yet: report", "grading: {pass: 70}", "grading: {pass: 70, report: []}", "lab/lab.yaml:48:21", "the key “report” of “grading” is not implemented yet");
+        row("unknown key of grading", "grading: {pass: 70}", "grading: {pass: 70, report: []}", "lab/lab.yaml:48:21", "unknown key “report” in “grading”");
         row("a setup that answers", "seed: 7", "setup: [{answer: {id: what, value: it stopped}}]", "lab/lab.yaml:5:8", "“setup” runs before the first step");
         row("a setup of nobody", "seed: 7", "setup: [{stop: hak}]", "lab/lab.yaml:5:8", "there is no node “hak”");
         row("when nothing", "seed: 7", "setup: [{when: {}, do: [{stop: hook}]}]", "lab/lab.yaml:5:16", "“when” must name variables and their values");
@@ -148,7 +148,7 @@ private Q_SLOTS:
         row("two in one folder", "    hook: {kind: receiver}\n", "    hook: {kind: receiver}\n    a: {kind: alertmanager, data: shared}\n    b: {kind: alertmanager, data: shared}\n", "", "a and b use the same data folder.");
         row("data of a kind", "hook: {kind: receiver}", "hook: {kind: receiver, data: mine}", "", "it must be one of: own, shared");
         row("no runtime", "[loopback, simulated]", "[docker]", "", "unknown runtime “docker”; it must be loopback, simulated or binaries");
-        row("another version", "halab: 1", "halab: 5", "", "format version 5 is not supported; this HA Lab reads versions 1 to 4");
+        row("another version", "halab: 1", "halab: 6", "", "format version 6 is not supported; this HA Lab reads versions 1 to 5");
     }
 
     void mistakes()

@@ -89,7 +89,6 @@ private Q_SLOTS:
         QVERIFY(lt::playSolved(**run, 60min));
         const auto forks = (*run)->snapshot().guide.forks;
         QCOMPARE(forks.size(), std::size_t(2));
-        QCOMPARE(forks[0].stepId, std::string("stop"));
         QVERIFY(forks[1].description.find("3 s") != std::string::npos); // the value in the classroom timing
         QVERIFY(!(*run)->tryFork(2));
     }

@@ -51,8 +51,8 @@ private Q_SLOTS:
         const auto lab = LabBundle::read(disk(), tempPath("labs/a"));
         QVERIFY2(lab, lab ? "" : lab.error().toString().c_str());
         QCOMPARE(fileNames(*lab), "conf/deep/y.yml conf/x.yml lab.de.yaml lab.yaml notes.md shared/conf/x.yml");
-        QVERIFY(!lab->withoutNotes().files().contains("notes.md"));
-        QVERIFY(lab->withoutNotes().digest() != lab->digest());
+        QVERIFY(!lab->forStudents()->files().contains("notes.md"));
+        QVERIFY(lab->forStudents()->digest() != lab->digest());
 
         const auto decoded = LabBundle::fromBytes(lab->toBytes());
         QVERIFY(decoded && decoded->digest() == lab->digest() && decoded->extractTo(disk(), tempPath("elsewhere")));

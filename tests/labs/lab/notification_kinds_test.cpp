@@ -12,7 +12,7 @@ namespace lt = halab::test::lab;
 class NotificationKindsTest : public QObject {
     Q_OBJECT
 
-    using Kind = halab::explain::NotificationKind;
+    using Kind = halab::tracking::NotificationKind;
 
     static bool isConsistent(Kind kind, const halab::explain::NotificationExplanation& explanation)
     {

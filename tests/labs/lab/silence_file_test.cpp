@@ -12,6 +12,8 @@ using namespace halab;
 
 namespace {
 
+constexpr char markedStart[] = R"([{"savedBy":"HA Lab",)";
+
 std::string silenceJson(const std::string& id, const std::string& state)
 {
     return "{\"id\":\"" + id + "\",\"status\":{\"state\":\"" + state +
@@ -49,7 +51,8 @@ private Q_SLOTS:
         const auto file =
             lab::exportSilences("[" + silenceJson("a", "active") + "," + silenceJson("b", "expired") + "]");
         QVERIFY(file);
-        QCOMPARE(*file, "[" + silenceJson("a", "active") + "]\n"); // byte for byte as amtool 0.25 writes it
+        // After the mark, byte for byte as amtool 0.25 writes it.
+        QCOMPARE(*file, markedStart + silenceJson("a", "active").substr(1) + "]\n");
         QCOMPARE(lab::countSilences(*file).value_or(0), std::size_t{1});
     }
 

@@ -1,7 +1,7 @@
 #pragma once
 
 // Derives facts about a run from its events and its lab.yaml. It shares no code with the checks, the cards or
-// engine/explain, so tests can use it as an independent oracle for their messages.
+// engine/labs/explain, so tests can use it as an independent oracle for their messages.
 
 #include "base/yaml.h"
 #include "host/trace.h"

@@ -5,6 +5,7 @@
 #include "host/world.h"
 #include "lab/loading/loader.h"
 #include "redact/redactor.h"
+#include "redact/secret_lines.h"
 #include "support/registry.h"
 #include "support/sample_links.h"
 
@@ -118,7 +119,7 @@ private Q_SLOTS:
         for (const auto& exercise : labs) {
             const auto files = share::loadLabFromFolder(exercise.folder, {}).value().files;
             for (const auto& [path, text] : files) {
-                QVERIFY2(redact::findLinesWithSecrets(path, text).empty(), (exercise.id + "/" + path).c_str());
+                QVERIFY2(redact::SecretLines(path, {text}).empty(), (exercise.id + "/" + path).c_str());
                 Redactor redactor({.comments = redact::CommentHandling::KeepProse, .publishedText = text});
                 const bool isSame = redactor.redactFile(path, text) == text;
                 QVERIFY2(isSame,

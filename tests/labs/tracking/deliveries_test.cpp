@@ -1,12 +1,12 @@
 // Tests how DeliveryTracker correlates trace events. It links a notification attempt to the attempt's arrival and
 // response. It links a flush to the alert that caused the flush.
 
-#include "explain/delivery_tracker.h"
 #include "host/vocabulary.h"
 #include "support/registry.h"
+#include "tracking/delivery_tracker.h"
 
 using namespace halab;
-using namespace halab::explain;
+using namespace halab::tracking;
 
 namespace {
 

@@ -40,7 +40,7 @@ class ProductionKubernetesTest : public QObject {
         m_shell.write("timeout 120 bash -e script </dev/null >out 2>err; echo $?\n");
         while (!m_shell.canReadLine()) {
             if (!m_shell.waitForReadyRead(controlPlaneTimeout))
-                return {.err = m_shell.readAllStandardError()};
+                return {.out = {}, .err = m_shell.readAllStandardError()};
         }
         return {.code = m_shell.readLine().trimmed().toInt(), .out = read("out"), .err = read("err")};
     }

@@ -166,7 +166,7 @@ private Q_SLOTS:
             auto reply = reader.next();
             if (reply && !*reply)
                 continue;
-            const auto demanded = reply ? smtp::demand(**reply, expected) : Result<smtp::Reply>(tl::unexpected(reply.error()));
+            const auto demanded = reply ? smtp::demand(**reply, expected) : Result<smtp::Reply>(std::unexpected(reply.error()));
             const auto text = demanded ? std::to_string(demanded->code) + " " + demanded->message
                                        : "error: " + demanded.error().message;
             got = QString::fromStdString(text);

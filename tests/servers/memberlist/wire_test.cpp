@@ -121,7 +121,7 @@ private Q_SLOTS:
         QFETCH(QByteArray, hex);
         const auto message = decode<Suspect>(bytesOf(hex.constData()));
         QVERIFY2(message, message ? "" : message.error().message.c_str());
-        QCOMPARE(toString(*message), std::string("suspect{Incarnation: 7, Node: b, From: a}"));
+        QCOMPARE(encode(*message), encode(Suspect{.incarnation = 7, .node = "b", .from = "a"}));
     }
 
     void undecodable_data()

@@ -77,7 +77,7 @@ template <class Message> QString checkMessage(std::string_view bytes, const QJso
     if (!message)
         return QString::fromStdString(message.error().message);
     if (const auto difference = compareFields(*message, wanted["fields"].toObject()); !difference.isEmpty())
-        return difference + " of " + QString::fromStdString(toString(*message));
+        return difference + " of " + QString::fromStdString(std::string(messageName(message->type)));
     if (encode(*message) != bytes)
         return QString("written differently: %1").arg(QString::fromLatin1(wireToHex(encode(*message))));
     return {};
@@ -152,7 +152,7 @@ QString checkPushPull(const PushPull& state, const QJsonObject& wanted)
 {
     const auto nodes = wanted["nodes"].toArray();
     if (state.join != wanted["fields"].toObject()["Join"].toBool() || state.nodes.size() != size_t(nodes.size()))
-        return "header of " + QString::fromStdString(toString(state));
+        return "header of the push/pull message";
     for (qsizetype i = 0; i < nodes.size(); ++i) {
         const auto difference = compareFields(state.nodes[size_t(i)], nodes[i].toObject());
         if (!difference.isEmpty())

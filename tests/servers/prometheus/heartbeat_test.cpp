@@ -15,8 +15,10 @@ private Q_SLOTS:
     void evaluatesExpression_data()
     {
         QTest::addColumn<bool>("isHeartbeat");
-        for (const char* expression : {"vector(1)", "vector(0)", "(vector(1) > 0)", "vector(time())", "hour() >= 0",
-                 "vector(time()) > 0", "absent(vector(1) > 2)", "up == 1", "sum(up{job=\"shop\"}) > 0"})
+        for (const char* expression :
+            {"vector(1)", "vector(0)", "(vector(1) > 0)", "vector(time())", "hour() >= 0", "vector(time()) > 0",
+                "absent(vector(1) > 2)", "up == 1", "sum(up{job=\"shop\"}) > 0", "up offset 30m == 1",
+                "sum_over_time(up[30m]) > 20", "up{job=\"other\"} == 0 or up{job=~\"s.*\"} == 1"})
             QTest::newRow(expression) << true;
         for (const char* expression : {"vector(1) > 2", "vector(time()) > 4000000000", "vector(time()) < 4000000000",
                  "hour() < 23", "day_of_week() != 0", "month() != 2 or day_of_month() != 29", "up == 0", "up",

@@ -105,7 +105,7 @@ private Q_SLOTS:
         QFETCH(QString, part);
         const auto& traits = prometheus::releaseFor(release.toStdString());
         const auto output =
-            textOrError(prometheus::readConfig(yaml.toStdString(), "p.yml", traits).map([&](const auto& config) {
+            textOrError(prometheus::readConfig(yaml.toStdString(), "p.yml", traits).transform([&](const auto& config) {
                 return prometheus::printConfig(config, traits);
             }));
         QVERIFY2(output.contains(part), qPrintable(output));
@@ -211,7 +211,8 @@ private Q_SLOTS:
         const char* const text =
             "{{ now }} {{ $value | toDuration }} {{ ((toTime 0).Add (toDuration \"90\")).Minute }} "
             "{{ urlQueryEscape \"a b/c\" }} {{ parseDuration \"-1m\" }}";
-        QCOMPARE(textOrError(prometheus::expandTemplate("t", text, data)), QString("86400.5 1h1m30s 1 a+b%2Fc -60"));
+        QCOMPARE(QString::fromStdString(prometheus::expandOrError("t", text, data)),
+            QString("86400.5 1h1m30s 1 a+b%2Fc -60"));
         QVERIFY(prometheus::checkTemplate("t", text, *data.release));
         QVERIFY(!prometheus::checkTemplate("t", text, prometheus::newestVerifiedRelease()));
     }

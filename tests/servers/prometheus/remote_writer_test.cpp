@@ -30,13 +30,14 @@ public:
 
     void open()
     {
-        m_server = http::Server::listen(m_host, SocketAddress{{}, 80}, [this](const auto& request, auto responder) {
-            if (responseDelay > Duration::zero())
-                m_responseTimers.push_back(m_host.clock().after(
-                    responseDelay, [this, request, responder] { responder.send(handleRequest(request)); }));
-            else
-                responder.send(handleRequest(request));
-        }).value();
+        m_server =
+            http::Server::listen(m_host, SocketAddress{{}, 80}, [this](const auto& request, const auto& responder) {
+                if (responseDelay > Duration::zero())
+                    m_responseTimers.push_back(m_host.clock().after(
+                        responseDelay, [this, request, responder] { responder.send(handleRequest(request)); }));
+                else
+                    responder.send(handleRequest(request));
+            }).value();
     }
     void close() { m_server.reset(); }
 

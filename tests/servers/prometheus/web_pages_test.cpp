@@ -143,8 +143,34 @@ private Q_SLOTS:
         m_browser->evaluate("document.querySelector('.chart').focus()");
         m_browser->press("ArrowLeft", 37);
         QVERIFY(m_browser->becomes("document.querySelector('.reading').textContent.includes('itself')"));
+        m_browser->evaluate("performance.clearResourceTimings()"); // the chart keeps its place through three refreshes
+        QVERIFY(m_browser->becomes(
+            "performance.getEntriesByType('resource').filter(({name}) => name.includes('buildinfo')).length >= 3"));
         m_browser->press("ArrowDown", 40);
         QVERIFY(m_browser->becomes("document.querySelector('.reading').textContent.includes('missing')"));
+    }
+
+    void followsResultAfterSlowFirstAnswer_data()
+    {
+        QTest::addColumn<QString>("tab");
+        QTest::newRow("table") << "1";
+        QTest::newRow("chart") << "0";
+    }
+    void followsResultAfterSlowFirstAnswer()
+    {
+        QFETCH(const QString, tab);
+        const auto setLatency = [&](int milliseconds) {
+            m_browser->call("Network.enable", {});
+            m_browser->call("Network.emulateNetworkConditions",
+                {{"offline", false}, {"latency", milliseconds}, {"downloadThroughput", -1}, {"uploadThroughput", -1}});
+        };
+        m_browser->clickAt(0, 0); // a chart under the pointer stands still
+        setLatency(400);
+        openPage("graph?g0.expr=vector(time())&g0.range_input=10s&g0.tab=" + tab);
+        QVERIFY(m_browser->becomes("document.querySelector('.answer, .chart')"));
+        setLatency(0);
+        QVERIFY(m_browser->becomes(
+            "document.querySelector('.output').textContent !== " + Browser::quoted(elementText(".output"))));
     }
 
     void showsParseError()

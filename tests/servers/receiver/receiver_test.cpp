@@ -124,13 +124,18 @@ private Q_SLOTS:
         QVERIFY(lab.events.empty());
     }
 
-    void thePageEscapesWhatItShows()
+    void servesItsPageWithoutNotificationsInTheMarkup()
     {
-        receiver::Inbox inbox;
-        inbox.add(receiver::readNotification(R"({"status":"<script>","receiver":"a&b"})"));
-        const auto page = inbox.toHtml();
-        QVERIFY(page.find("&lt;script&gt;") != std::string::npos);
-        QVERIFY(page.find("<script>") == std::string::npos);
+        ReceiverLab lab;
+        QVERIFY(lab.node->start());
+        lab.ask("POST", "/", R"({"status":"<b>","receiver":"a&b","groupKey":"\u202e"})");
+        const auto page = lab.ask("GET", "/");
+        QVERIFY(page.body.find("<h1>Receiver") != std::string::npos && page.body.find("a&amp;b") == std::string::npos);
+        for (const char* part : {"/lib/script.js", "/lib/style.css", "/lib/page.js", "/lib/page.css", "/favicon.ico"})
+            QCOMPARE(lab.ask("GET", part).status, 200);
+        const auto list = json::parse(lab.ask("GET", "/lib/notifications.json").body).value();
+        QCOMPARE(list.at(0)["receiver"].text(), std::string("a&b"));
+        QVERIFY(list.at(0)["group"].text().ends_with("202e")); // it would reverse the text after it
     }
 
     void onlyTheNewestThousandStay()

@@ -15,6 +15,7 @@
 #include "gui/kit/widgets/wrap_label.h"
 #include "gui/session/lab_controller.h"
 #include "host/vocabulary.h"
+#include "tracking/event_fields.h"
 
 #include <QCheckBox>
 #include <QCoreApplication>
@@ -438,7 +439,7 @@ void ConfigurationPage::addEvents(const lab::EventBatch& events)
     bool affectsCurrentNode = false, isSolved = false;
     for (const auto& event : *events) {
         const bool isChange = event.kind == kind::configChanged || event.kind == kind::flagsChanged;
-        isSolved = isSolved || (isChange && event.fieldText("by") == "solve");
+        isSolved = isSolved || (isChange && field::actor(event) == "solve");
         if (event.kind == kind::configChanged)
             m_nodeStates[QString::fromStdString(event.node)].needsReload = true;
         if (event.kind == kind::flagsChanged)
@@ -448,9 +449,8 @@ void ConfigurationPage::addEvents(const lab::EventBatch& events)
             continue;
         auto& nodeState = m_nodeStates[QString::fromStdString(event.node)];
         nodeState.isLoading = false;
-        nodeState.loadError = isFailure || (!isStart && !event.fieldBool("ok"))
-            ? QString::fromStdString(event.fieldText("error"))
-            : QString();
+        nodeState.loadError =
+            isFailure || (!isStart && !event.fieldBool("ok")) ? QString::fromStdString(field::error(event)) : QString();
         if (nodeState.loadError.isEmpty()) {
             nodeState.loadedAt = event.at;
             nodeState.needsReload = false;

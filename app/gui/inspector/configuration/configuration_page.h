@@ -171,7 +171,7 @@ private:
         RestoreResult& result);
     void discardDrafts();
     /// Returns why `node` would not start with its edited flags, or an empty string.
-    QString nodeFlagsError(const std::string& node, lab::NodeKind kind) const;
+    QString nodeFlagsError(const std::string& node) const;
     void updateLayout();
 
     LabAccess& m_controller;

@@ -1,5 +1,6 @@
 // Saves the student's configuration edits and restores them in another run of the same lab.
 
+#include "common/drafts/cluster_record.h"
 #include "gui/inspector/configuration/configuration_page.h"
 #include "gui/inspector/configuration/flag_list.h"
 #include "gui/session/lab_access.h"
@@ -14,7 +15,8 @@ namespace halab::app {
 namespace {
 
 /// CBOR keys of a node's saved edits.
-constexpr QLatin1String sentFilesKey{"sent"}, unsentFilesKey{"typed"}, flagsKey{"flags"}, isLoadedKey{"isLoaded"};
+constexpr QLatin1String sentFilesKey = cluster_record::sentFilesField, isLoadedKey = cluster_record::isLoadedField,
+                        unsentFilesKey{"typed"}, flagsKey{"flags"};
 
 QCborArray flagsToCbor(const QList<FlagText>& flagList)
 {

@@ -46,7 +46,7 @@ std::set<std::string> ConfigurationPage::copyChangeToReplicas()
     QStringList paths;
     for (const auto& file : source.files())
         paths << file.path;
-    if (nodeFlagsError(m_node.name, m_node.kind).isEmpty())
+    if (nodeFlagsError(m_node.name).isEmpty())
         paths << flagsTab;
     std::set<std::string> replicas;
     for (const auto& path : std::as_const(paths)) {
@@ -68,7 +68,7 @@ void ConfigurationPage::sendToReplicas(bool mayRestart)
         return;
     for (const auto& replica : copyChangeToReplicas()) {
         auto& state = m_nodeStates[QString::fromStdString(replica)];
-        const bool withFlags = !findReplicas(flagsTab).empty() && nodeFlagsError(replica, m_node.kind).isEmpty();
+        const bool withFlags = !findReplicas(flagsTab).empty() && nodeFlagsError(replica).isEmpty();
         const bool restarts = mayRestart && withFlags && (state.draft.hasUnsentFlags() || state.needsRestart);
         const lab::LabCommand command{.fault = restarts ? "restart" : "reload", .node = replica, .otherNode = {}};
         if ((restarts || state.draft.hasUnsentFiles()) &&
@@ -105,15 +105,17 @@ QString ConfigurationPage::firstFlagsError() const
 {
     if (const auto snapshot = m_controller.snapshot())
         for (const auto& node : snapshot->nodes)
-            if (auto error = nodeFlagsError(node.name, node.kind); !error.isEmpty())
+            if (auto error = nodeFlagsError(node.name); !error.isEmpty())
                 return error;
     return {};
 }
 
-QString ConfigurationPage::nodeFlagsError(const std::string& node, lab::NodeKind kind) const
+QString ConfigurationPage::nodeFlagsError(const std::string& node) const
 {
+    const auto snapshot = m_controller.snapshot();
+    const auto* view = snapshot ? snapshot->node(node) : nullptr;
     const auto draft = m_nodeStates.value(QString::fromStdString(node)).draft;
-    const auto error = draft.hasUnsentFlags() ? draft.flagsError(kind) : QString();
+    const auto error = view && draft.hasUnsentFlags() ? draft.flagsError(view->kind) : QString();
     return error.isEmpty() ? QString()
                            : tr("%1 would not start with its flags: %2").arg(sanitizeLine(node), sanitizeText(error));
 }
@@ -126,8 +128,7 @@ void ConfigurationPage::performWithEdits(const lab::LabCommand& command)
     const auto draft = m_nodeStates.value(name).draft;
     if (loads == Nothing || !(draft.hasUnsentFlags() || draft.hasUnsentFiles()))
         return m_controller.perform(command);
-    if (const auto error = loads == FilesAndFlags ? nodeFlagsError(command.node, m_nodeKinds.value(name)) : QString();
-        !error.isEmpty())
+    if (const auto error = loads == FilesAndFlags ? nodeFlagsError(command.node) : QString(); !error.isEmpty())
         return Q_EMIT m_controller.refused(error);
     sendAndPerform(command);
 }
@@ -137,8 +138,7 @@ void ConfigurationPage::sendToNode(const lab::LabCommand& command)
     auto& nodeState = m_nodeStates[QString::fromStdString(command.node)];
     // Send valid flags even with a reload, although a reload does not apply flags. The guide can then tell the student
     // that a restart is needed.
-    const bool withFlags =
-        nodeFlagsError(command.node, m_nodeKinds.value(QString::fromStdString(command.node))).isEmpty();
+    const bool withFlags = nodeFlagsError(command.node).isEmpty();
     // The lab confirms the flags later. Until then, the answer to an earlier reload must not make them look applied.
     nodeState.needsRestart = nodeState.needsRestart || (withFlags && nodeState.draft.hasUnsentFlags());
     auto commands = nodeState.draft.commit(command.node, withFlags);

@@ -27,14 +27,6 @@ constexpr int indentWidth = 2;
 /// How long the help for a YAML key stays visible: long enough to read. The next keystroke hides the help earlier.
 constexpr int keyHelpDurationMs = 20'000;
 
-int countLeadingSpaces(const QString& line)
-{
-    int spaces = 0;
-    while (spaces < line.size() && line[spaces] == u' ')
-        ++spaces;
-    return spaces;
-}
-
 /// Returns the number of spaces to indent a new line after `line`. Adds one level after "key:". After "- key: value",
 /// aligns the new line with the key. Otherwise keeps the indentation of `line`.
 int nextLineIndent(const QString& line)

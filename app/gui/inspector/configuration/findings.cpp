@@ -36,7 +36,7 @@ bool isTargetsOrJobsFile(const std::string& text, const std::string& path)
 Status runServerLoader(const ConfigFileInput& file)
 {
     const auto text = file.text.toStdString(), path = file.path.toStdString();
-    const auto status = [](const auto& result) { return result ? Status{} : Status{tl::unexpected(result.error())}; };
+    const auto status = [](const auto& result) { return result ? Status{} : Status{std::unexpected(result.error())}; };
     const bool isYaml = file.path.endsWith(QStringLiteral(".yml")) || file.path.endsWith(QStringLiteral(".yaml"));
     if (file.kind == lab::NodeKind::Alertmanager && file.isMainConfig)
         return status(alertmanager::loadConfig(text, path, alertmanager::releaseFor(file.release.toStdString())));

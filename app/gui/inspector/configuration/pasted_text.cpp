@@ -9,14 +9,6 @@ namespace halab::app {
 
 namespace {
 
-int pastedLineIndent(const QString& line)
-{
-    int spaces = 0;
-    while (spaces < line.size() && line[spaces] == u' ')
-        ++spaces;
-    return spaces;
-}
-
 /// Estimates the original indentation of the first pasted line from the lines after it. That indentation is lost if the
 /// copied selection started in the middle of the line.
 int guessFirstLineIndent(const QStringList& lines, int followingIndent)
@@ -37,18 +29,26 @@ QString reindentPastedYaml(const QString& text, const QString& linePrefix)
     int followingIndent = std::numeric_limits<int>::max();
     for (qsizetype i = 1; i < lines.size(); ++i)
         if (!lines[i].trimmed().isEmpty())
-            followingIndent = std::min(followingIndent, pastedLineIndent(lines[i]));
+            followingIndent = std::min(followingIndent, countLeadingSpaces(lines[i]));
     const bool isSingleLine = followingIndent == std::numeric_limits<int>::max();
-    const int firstIndent = pastedLineIndent(lines[0]);
+    const int firstIndent = countLeadingSpaces(lines[0]);
     const int sourceIndent =
         firstIndent > 0 || isSingleLine ? firstIndent : guessFirstLineIndent(lines, followingIndent);
     lines[0] = lines[0].mid(firstIndent);
     for (qsizetype i = 1; i < lines.size(); ++i) {
-        const int spaces = std::max(0, int(linePrefix.size()) + pastedLineIndent(lines[i]) - sourceIndent);
-        lines[i] =
-            lines[i].trimmed().isEmpty() ? QString() : QString(spaces, u' ') + lines[i].mid(pastedLineIndent(lines[i]));
+        const int spaces = std::max(0, int(linePrefix.size()) + countLeadingSpaces(lines[i]) - sourceIndent);
+        lines[i] = lines[i].trimmed().isEmpty() ? QString()
+                                                : QString(spaces, u' ') + lines[i].mid(countLeadingSpaces(lines[i]));
     }
     return lines.join(u'\n');
+}
+
+int countLeadingSpaces(const QString& line)
+{
+    int spaces = 0;
+    while (spaces < line.size() && line[spaces] == u' ')
+        ++spaces;
+    return spaces;
 }
 
 } // namespace halab::app

@@ -11,4 +11,6 @@ namespace halab::app {
 /// `text` is returned unchanged.
 QString reindentPastedYaml(const QString& text, const QString& linePrefix);
 
+int countLeadingSpaces(const QString& line);
+
 } // namespace halab::app

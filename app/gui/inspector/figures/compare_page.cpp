@@ -206,8 +206,8 @@ void ComparePage::show(const InspectionTarget& inspected)
     m_leftSelector->setVisible(!left.isEmpty());
     m_rightSelector->setVisible(!right.isEmpty());
     QList<NodeComparison> comparisons;
-    const auto node = std::ranges::find(inspected.snapshot->nodes, left.toStdString(), &lab::NodeView::name);
-    if (node == inspected.snapshot->nodes.end() || right.isEmpty()) {
+    const auto* node = inspected.snapshot->node(left.toStdString());
+    if (node == nullptr || right.isEmpty()) {
         m_summary->setText(tr("This lab has only one node of each kind, so there is nothing to compare."));
         return showTables({});
     }

@@ -24,7 +24,6 @@ constexpr double sideBySideCharsMin = 44;
 
 FigureCard::FigureCard(const QString& title, LabChart* chart, FigureView* table, QWidget* parent)
     : QFrame(parent)
-    , m_chart(chart)
     , m_table(table)
 {
     setProperty("card", "true");

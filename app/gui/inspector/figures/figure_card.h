@@ -56,7 +56,6 @@ private:
     void updateLayout();
     void shareWidth();
 
-    LabChart* m_chart;
     FigureView* m_table;
     QLabel* m_title = nullptr;
     ElidedLabel* m_subtitle = nullptr;

@@ -19,7 +19,6 @@
 #include <QVBoxLayout>
 
 #include <algorithm>
-#include <ranges>
 
 namespace halab::app {
 
@@ -116,7 +115,6 @@ void FiguresPage::makeCostCard()
 void FiguresPage::clear()
 {
     m_shownSpreadId = 0;
-    m_spreads.clear();
     m_scrapes.clear();
     m_costComputedAt = zeroTime;
     m_gossipSettings.clear();
@@ -128,7 +126,6 @@ void FiguresPage::clear()
 void FiguresPage::addEvents(const lab::EventBatch& events)
 {
     for (const auto& event : *events) {
-        m_spreads.add(event);
         m_scrapes.add(event);
         if (event.kind == kind::nodeStarted && event.fieldText("node_kind") == "alertmanager")
             requestGossipSettings(event.node);
@@ -188,18 +185,9 @@ NodeMarks FiguresPage::marks() const
     return out;
 }
 
-std::vector<const GossipSpread*> FiguresPage::spreadsUntil(Time moment) const
+void FiguresPage::populateSelector(const std::vector<GossipSpread>& spreads, Time start)
 {
-    std::vector<const GossipSpread*> out;
-    for (const auto& spread : m_spreads.spreads() | std::views::reverse)
-        if (spread.createdAt() <= moment)
-            out.push_back(&spread);
-    return out;
-}
-
-void FiguresPage::populateSelector(const std::vector<const GossipSpread*>& spreads, Time start)
-{
-    const std::pair newest{spreads.empty() ? 0 : spreads.front()->id, spreads.size()};
+    const std::pair newest{spreads.empty() ? 0 : spreads.front().id(), spreads.size()};
     if (newest == m_selectorContents || m_spreadSelector->view()->isVisible())
         return;
     m_selectorContents = newest;
@@ -208,13 +196,13 @@ void FiguresPage::populateSelector(const std::vector<const GossipSpread*>& sprea
     while (m_spreadSelector->count() > fixedItemCount)
         m_spreadSelector->removeItem(fixedItemCount);
     std::size_t index = 0;
-    for (const auto* spread : spreads) {
-        if (index++ >= listedSpreadsMax && spread->id != m_selection) // Always list the selected spread.
+    for (const auto& spread : spreads) {
+        if (index++ >= listedSpreadsMax && spread.id() != m_selection) // Always list the selected spread.
             continue;
         m_spreadSelector->addItem(QStringLiteral("%1  %2  %3")
-                                      .arg(labTime(spread->createdAt(), start), updateKindText(spread->updateKind),
-                                          sanitizeLine(spread->description)),
-            qulonglong(spread->id));
+                                      .arg(labTime(spread.createdAt(), start), updateKindText(spread.updateKind),
+                                          sanitizeLine(spread.description)),
+            qulonglong(spread.id()));
     }
     m_spreadSelector->setCurrentIndex(std::max(0, m_spreadSelector->findData(m_selection)));
 }
@@ -230,22 +218,22 @@ void FiguresPage::syncSelector(const GossipSpread& shown)
     m_spreadSelector->setCurrentIndex(m_spreadSelector->findData(shown.isSilence() ? latestSilence : latestLogEntry));
 }
 
-const GossipSpread* FiguresPage::selectedSpread(const std::vector<const GossipSpread*>& spreads) const
+const GossipSpread* FiguresPage::selectedSpread(const std::vector<GossipSpread>& spreads) const
 {
     const auto selection = m_selection;
-    const auto isSelected = [&](const GossipSpread* spread) {
-        return selection == latestSilence ? spread->isSilence()
-            : selection == latestLogEntry ? !spread->isSilence()
-                                          : spread->id == selection;
+    const auto isSelected = [&](const GossipSpread& spread) {
+        return selection == latestSilence ? spread.isSilence()
+            : selection == latestLogEntry ? !spread.isSilence()
+                                          : spread.id() == selection;
     };
     const auto found = std::ranges::find_if(spreads, isSelected);
-    return found != spreads.end() ? *found : spreads.empty() ? nullptr : spreads.front();
+    return found != spreads.end() ? &*found : spreads.empty() ? nullptr : &spreads.front();
 }
 
 void FiguresPage::showSpread(const InspectionTarget& inspected)
 {
     const auto moment = inspected.past ? std::optional(inspected.past->at()) : std::nullopt;
-    const auto spreads = spreadsUntil(moment.value_or(Time::max()));
+    const auto spreads = inspected.gossip.spreads(moment.value_or(Time::max()));
     populateSelector(spreads, m_labStartedAt);
     m_alertmanager.clear();
     for (const auto& node : inspected.snapshot->nodes)
@@ -263,13 +251,13 @@ void FiguresPage::showSpread(const InspectionTarget& inspected)
                 ? tr("There was no silence at that time.")
                 : tr("No silence yet. Create one to see how it spreads to the other Alertmanagers."));
     }
-    if (m_shownSpreadId != spread->id)
+    if (m_shownSpreadId != spread->id())
         selectStep(-1);
-    m_shownSpreadId = spread->id;
+    m_shownSpreadId = spread->id();
     syncSelector(*spread);
     m_spreadCard->setPlaceholder({});
     m_spreadCard->setTitle(tr("How the %1 spread").arg(updateKindText(spread->updateKind)));
-    m_spreadCard->setSubtitle(spread->description);
+    m_spreadCard->setSubtitle(QString::fromStdString(spread->description));
     m_figure = buildSpreadFigure(*spread, *inspected.snapshot, moment, m_gossipSettings, m_estimates);
     m_spreadChart->show(m_figure);
     m_spreadTable->show(m_figure.table());

@@ -6,7 +6,6 @@
 
 #include "gui/inspector/figures/scrape_cost_tracker.h"
 #include "gui/inspector/figures/spread_figure.h"
-#include "gui/inspector/figures/spread_tracker.h"
 #include "gui/session/inspector_page.h"
 
 class QComboBox;
@@ -48,12 +47,10 @@ private:
     void makeCostCard();
     void showSpread(const InspectionTarget& inspected);
     void showCost(const InspectionTarget& inspected);
-    /// Returns the gossip updates that were created at or before `moment`, newest first.
-    std::vector<const GossipSpread*> spreadsUntil(Time moment) const;
-    void populateSelector(const std::vector<const GossipSpread*>& spreads, Time start);
+    void populateSelector(const std::vector<GossipSpread>& spreads, Time start);
     /// Returns the gossip update chosen in the selector, or the newest one if none matches. Returns nullptr if
     /// `spreads` is empty.
-    const GossipSpread* selectedSpread(const std::vector<const GossipSpread*>& spreads) const;
+    const GossipSpread* selectedSpread(const std::vector<GossipSpread>& spreads) const;
     /// Sets the gossip update selector to "Latest silence" or "Latest log entry", to match the displayed update
     /// `shown`. Does nothing if a specific update is selected or the selector's list is open.
     void syncSelector(const GossipSpread& shown);
@@ -67,7 +64,6 @@ private:
     void openSilenceDialog();
 
     LabAccess& m_controller;
-    SpreadTracker m_spreads;
     ScrapeCostTracker m_scrapes;
     GossipSettingsByNode m_gossipSettings;
     SpreadEstimateCache m_estimates;

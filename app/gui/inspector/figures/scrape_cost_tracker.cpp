@@ -1,6 +1,7 @@
 #include "gui/inspector/figures/scrape_cost_tracker.h"
 
 #include "host/vocabulary.h"
+#include "tracking/event_fields.h"
 
 #include <algorithm>
 #include <cmath>
@@ -46,9 +47,9 @@ void ScrapeCostTracker::add(const Event& event)
         return;
     m_scrapes.push_back({.at = event.at,
         .server = internName(m_serverIds, event.node),
-        .target = internName(m_targetIds, event.fieldText("job") + '\n' + event.fieldText("instance")),
+        .target = internName(m_targetIds, event.fieldText("job") + '\n' + field::instance(event)),
         .samples = event.fieldNumber("samples"),
-        .bytes = std::max(0.0, event.fieldNumber("bytes"))});
+        .bytes = std::max(0.0, field::bytes(event))});
     if (m_scrapes.size() > std::clamp(3 * m_serverIds.size() * m_targetIds.size(), capacityMin, capacityMax))
         m_scrapes.pop_front();
 }

@@ -6,13 +6,15 @@
 #include "exercise/snapshot.h"
 #include "gui/inspector/figures/figure_table.h"
 #include "gui/inspector/figures/spread_estimate.h"
-#include "gui/inspector/figures/spread_tracker.h"
+#include "tracking/gossip_spread.h"
 
 #include <map>
 #include <optional>
 #include <string>
 
 namespace halab::app {
+
+using tracking::GossipSpread;
 
 /// The Alertmanagers that received a gossip update at about the same time.
 struct SpreadStep {

@@ -7,6 +7,7 @@
 #include "gui/kit/theme/theme.h"
 #include "gui/kit/widgets/controls/combo_box.h"
 #include "gui/kit/widgets/text/display_text.h"
+#include "gui/kit/widgets/widget_factories.h"
 #include "gui/kit/widgets/wrap_label.h"
 #include "gui/session/lab_access.h"
 #include "prometheus/rules/heartbeat.h"
@@ -75,10 +76,8 @@ SilenceDialog::SilenceDialog(LabAccess& controller, const QString& node, QWidget
     auto* title = new QLabel(windowTitle(), this);
     title->setFont(Theme::font(1.15, QFont::DemiBold));
     column->addWidget(title);
-    m_about = new WrapLabel(this);
-    m_about->setText(tr("Matching alerts send no notifications. Gossip takes the silence to the Alertmanagers that "
-                        "this one can reach."));
-    m_about->setProperty("role", "muted");
+    m_about = makePlainLabel(tr("Matching alerts send no notifications. Gossip takes the silence to the Alertmanagers that "
+                        "this one can reach."), "muted", this);
     column->addWidget(m_about);
     auto* form = new QFormLayout;
     form->setVerticalSpacing(10);

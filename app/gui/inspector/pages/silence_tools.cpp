@@ -1,6 +1,6 @@
 #include "gui/inspector/pages/silence_tools.h"
 
-#include "common/output_file.h"
+#include "common/output/output_file.h"
 #include "gui/inspector/pages/silence_dialog.h"
 #include "gui/kit/platform/files.h"
 #include "gui/kit/theme/shapes.h"

@@ -134,7 +134,6 @@ void InspectorPanel::clear()
     m_currentPage = nullptr;
     m_snapshot.reset();
     m_past.reset();
-    m_deliveries.clear();
     m_refreshTimer.stop();
     for (const auto& page : m_pages)
         page.view->clear();
@@ -144,10 +143,7 @@ void InspectorPanel::clear()
 const lab::NodeView* InspectorPanel::nodeView() const
 {
     const auto& snapshot = m_past ? m_past->snapshot() : m_snapshot;
-    if (!snapshot)
-        return nullptr;
-    const auto found = std::ranges::find(snapshot->nodes, m_node.toStdString(), &lab::NodeView::name);
-    return found == snapshot->nodes.end() ? nullptr : &*found;
+    return snapshot ? snapshot->node(m_node.toStdString()) : nullptr;
 }
 
 bool InspectorPanel::showsApp() const
@@ -170,7 +166,8 @@ InspectionTarget InspectorPanel::inspected() const
         .view = nodeView(),
         .snapshot = m_past ? m_past->snapshot() : m_snapshot,
         .past = m_past,
-        .deliveries = m_past ? m_past->deliveries() : m_deliveries};
+        .deliveries = m_past ? m_past->deliveries() : m_model->deliveries(),
+        .gossip = m_model->gossip()};
 }
 
 void InspectorPanel::showMessage(const QString& text)
@@ -335,7 +332,6 @@ void InspectorPanel::addEvents(const lab::EventBatch& events)
 {
     bool needsRefresh = false;
     for (const auto& event : *events) {
-        m_deliveries.onEvent(event);
         const bool isRoutine =
             event.kind == kind::gossipSend || event.kind == kind::gossipReceive || event.kind == kind::scrapeOk;
         needsRefresh =

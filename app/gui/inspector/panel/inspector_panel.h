@@ -6,6 +6,7 @@
 #include "cluster/nodes/faults.h"
 #include "gui/inspector/panel/page_table.h"
 #include "gui/session/inspector_page.h"
+#include "tracking/alerting_model.h"
 
 #include <QFrame>
 #include <QMap>
@@ -32,6 +33,8 @@ class InspectorPanel : public QFrame {
 public:
     explicit InspectorPanel(LabAccess& controller, QWidget* parent = nullptr);
 
+    /// Must be called before the first snapshot. `model` gets each event before addEvents() does.
+    void setModel(const tracking::AlertingModel& model) { m_model = &model; }
     /// Selects the node to inspect. An empty name selects the whole cluster.
     void setNode(const QString& node);
     QString node() const { return m_node; }
@@ -113,7 +116,7 @@ private:
     lab::SnapshotPtr m_snapshot; ///< The latest snapshot.
     /// The lab's state at the earlier point in time that is being shown. nullptr while the live state is shown.
     PastMomentPtr m_past;
-    explain::DeliveryTracker m_deliveries;
+    const tracking::AlertingModel* m_model = nullptr;
     QTimer m_refreshTimer;
 
     QBoxLayout* m_layout;

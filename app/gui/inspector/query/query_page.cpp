@@ -241,13 +241,13 @@ Result<void> QueryPage::setTimes(QueryQuestion& question, const RangeFields& fie
     if (!question.isRange) {
         const auto moment = momentOf(fields.end, now(), labStart());
         if (!moment)
-            return tl::unexpected(moment.error());
+            return std::unexpected(moment.error());
         question.time = *moment;
         return {};
     }
     const auto range = rangeOf(fields, now(), labStart());
     if (!range)
-        return tl::unexpected(range.error());
+        return std::unexpected(range.error());
     question.start = range->start;
     question.end = range->end;
     question.step = range->step;

@@ -69,10 +69,10 @@ Result<QueryRange> rangeOf(const RangeFields& fields, Time now, Time labStart)
     namespace detail = query_range_detail;
     const auto span = detail::positiveDuration(fields.range, "range");
     if (!span)
-        return tl::unexpected(span.error());
+        return std::unexpected(span.error());
     const auto end = momentOf(fields.end, now, labStart);
     if (!end)
-        return tl::unexpected(end.error());
+        return std::unexpected(end.error());
     // Nobody had a sample before the lab began: a young lab's chart is not mostly empty.
     const double begin = detail::sinceEpoch(labStart), wanted = *end - *span;
     const double start = *end - begin >= 1 ? std::max(wanted, begin) : wanted;
@@ -81,7 +81,7 @@ Result<QueryRange> rangeOf(const RangeFields& fields, Time now, Time labStart)
     if (!fields.step.trimmed().isEmpty()) {
         const auto given = detail::positiveDuration(fields.step, "step");
         if (!given)
-            return tl::unexpected(given.error());
+            return std::unexpected(given.error());
         step = *given;
     }
     return QueryRange{.start = start, .end = *end, .step = step};

@@ -4,6 +4,7 @@
 #include "gui/kit/theme/theme.h"
 #include "gui/kit/widgets/score_bar.h"
 #include "gui/kit/widgets/text/display_text.h"
+#include "gui/kit/widgets/widget_factories.h"
 #include "gui/kit/widgets/wrap_label.h"
 
 #include <QGridLayout>
@@ -18,14 +19,6 @@
 namespace halab::app {
 
 namespace {
-
-WrapLabel* wrappingLabel(QWidget* parent)
-{
-    auto* label = new WrapLabel(parent);
-    label->setTextFormat(Qt::PlainText);
-    label->setTextInteractionFlags(Qt::TextSelectableByMouse);
-    return label;
-}
 
 void clearLayout(QLayout* layout)
 {
@@ -149,12 +142,12 @@ CardWidget::CardWidget(QWidget* parent)
     column->setSpacing(6);
     auto* head = new QHBoxLayout;
     head->setSpacing(8);
-    m_title = wrappingLabel(this);
+    m_title = makeSelectableLabel({}, this);
     m_chip = new Chip(this);
     m_chip->hide();
     head->addWidget(m_title, 1);
     head->addWidget(m_chip, 0, Qt::AlignTop);
-    m_subtitle = wrappingLabel(this);
+    m_subtitle = makeSelectableLabel({}, this);
     m_subtitle->setProperty("role", "muted");
     m_rowsBox = new QWidget(this);
     m_rows = new QGridLayout(m_rowsBox);
@@ -166,13 +159,13 @@ CardWidget::CardWidget(QWidget* parent)
     m_codeBox->setProperty("card", "soft");
     auto* codeLayout = new QVBoxLayout(m_codeBox);
     codeLayout->setContentsMargins(12, 9, 12, 9);
-    m_code = wrappingLabel(m_codeBox);
+    m_code = makeSelectableLabel({}, m_codeBox);
     codeLayout->addWidget(m_code);
     m_noteBox = new QFrame(this);
     m_noteBox->setProperty("card", "warning");
     auto* noteLayout = new QVBoxLayout(m_noteBox);
     noteLayout->setContentsMargins(12, 9, 12, 9);
-    m_note = wrappingLabel(m_noteBox);
+    m_note = makeSelectableLabel({}, m_noteBox);
     noteLayout->addWidget(m_note);
     m_actionsBox = new QWidget(this);
     m_actions = new QHBoxLayout(m_actionsBox);
@@ -240,7 +233,7 @@ void CardWidget::addRow(const CardRow& row)
         widgets.mark = new RowMark(row.mark, m_rowsBox);
         m_rows->addWidget(widgets.mark, m_rowLine, 0, Qt::AlignTop);
     }
-    widgets.text = wrappingLabel(m_rowsBox);
+    widgets.text = makeSelectableLabel({}, m_rowsBox);
     m_rows->addWidget(
         widgets.text, m_rowLine, marked ? 1 : 0, 1, (marked ? 1 : 2) + (row.right.isEmpty() ? 1 : 0), Qt::AlignTop);
     if (!row.right.isEmpty()) {

@@ -26,7 +26,7 @@ Result<std::string> readUserBytes(const QString& path, std::uint64_t bytesMax)
 
 Result<std::string> readUserFile(const QString& path, std::uint64_t bytesMax)
 {
-    auto text = readUserBytes(path, bytesMax).map(decodeTextFile);
+    auto text = readUserBytes(path, bytesMax).transform(decodeTextFile);
     HALAB_TRY(text);
     QStringDecoder utf8(QStringDecoder::Utf8);
     const QString decoded = utf8(QByteArrayView(text->data(), qsizetype(text->size())));

@@ -3,7 +3,9 @@
 // Factory functions for small widgets that many pages use.
 
 #include "gui/kit/platform/keys.h"
+#include "gui/kit/widgets/wrap_label.h"
 
+#include <QAbstractSpinBox>
 #include <QFrame>
 #include <QToolButton>
 
@@ -18,6 +20,24 @@ inline QFrame* makeHairline(QWidget* parent)
     return line;
 }
 
+/// Creates a wrapping label for plain text. `role` selects its look in the style sheet, such as "muted" or "section".
+inline WrapLabel* makePlainLabel(const QString& text, const char* role, QWidget* parent)
+{
+    auto* label = new WrapLabel(parent);
+    label->setTextFormat(Qt::PlainText);
+    label->setProperty("role", role);
+    label->setText(text);
+    return label;
+}
+
+/// Creates a wrapping label for plain text that the user can select with the mouse.
+inline WrapLabel* makeSelectableLabel(const QString& text, QWidget* parent)
+{
+    auto* label = makePlainLabel(text, "", parent);
+    label->setTextInteractionFlags(Qt::TextSelectableByMouse);
+    return label;
+}
+
 /// Creates an icon-only button. `text` describes its action, for the tooltip and for screen readers.
 inline QToolButton* makeIconButton(QWidget* parent, const char* name, const QString& text, const QString& shortcut)
 {
@@ -26,6 +46,21 @@ inline QToolButton* makeIconButton(QWidget* parent, const char* name, const QStr
     button->setAccessibleName(text);
     button->setToolTip(shortcut.isEmpty() ? text : QStringLiteral("%1 (%2)").arg(text, platformKeys(shortcut)));
     button->setFocusPolicy(Qt::StrongFocus);
+    return button;
+}
+
+/// Creates the − or + button inside `box`, which changes its value by `steps`.
+inline QToolButton* makeStepButton(QAbstractSpinBox* box, const char* name, const QString& text, int steps)
+{
+    auto* button = makeIconButton(box, name, text, {});
+    button->setProperty("kind", "inside");
+    button->setFocusPolicy(Qt::NoFocus); // the arrow keys do the same
+    button->setCursor(Qt::ArrowCursor);
+    button->setAutoRepeat(true);
+    QObject::connect(button, &QToolButton::clicked, box, [box, steps] {
+        box->setFocus(Qt::MouseFocusReason);
+        box->stepBy(steps);
+    });
     return button;
 }
 

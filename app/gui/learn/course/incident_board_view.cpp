@@ -80,21 +80,21 @@ private:
 
 IncidentBoardView::IncidentBoardView(QWidget* parent)
     : QFrame(parent)
-    , m_headingRow(new QHBoxLayout)
     , m_heading(new QLabel(this))
     , m_scroll(new QScrollArea(this))
 {
     setObjectName(QStringLiteral("incidentBoard"));
     m_heading->setFont(Theme::font(1.6, QFont::Bold));
-    m_headingRow->setContentsMargins(boardMargin, 14, boardMargin, 0);
-    m_headingRow->addWidget(m_heading, 1);
+    auto* header = new QWidget(this);
+    m_headingRow = FlowLayout::createWithMargins(header, boardTileGap, {boardMargin, 14, boardMargin, 0});
+    m_headingRow->addWidget(m_heading);
     m_scroll->setWidgetResizable(true);
     m_scroll->setFrameShape(QFrame::NoFrame);
     m_scroll->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     m_scroll->setFocusPolicy(Qt::NoFocus); // focusing a tile scrolls it
     auto* column = new QVBoxLayout(this);
     column->setContentsMargins(0, 0, 0, 0);
-    column->addLayout(m_headingRow);
+    column->addWidget(header);
     column->addWidget(m_scroll, 1);
 }
 

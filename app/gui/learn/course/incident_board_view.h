@@ -4,7 +4,6 @@
 
 #include <QFrame>
 
-class QHBoxLayout;
 class QLabel;
 class QPushButton;
 class QScrollArea;
@@ -27,7 +26,7 @@ Q_SIGNALS:
     void tileChosen(const std::string& causeId);
 
 private:
-    QHBoxLayout* m_headingRow;
+    QLayout* m_headingRow = nullptr;
     QLabel* m_heading;
     QScrollArea* m_scroll;
 };

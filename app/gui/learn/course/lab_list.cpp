@@ -1,6 +1,6 @@
 #include "gui/learn/course/lab_list.h"
 
-#include "common/user_labs.h"
+#include "common/labs/user_labs.h"
 #include "gui/kit/platform/capabilities.h"
 #include "gui/kit/platform/storage.h"
 #include "gui/kit/widgets/text/display_text.h"

@@ -47,7 +47,7 @@ LabRecommendation recommendLab(const QList<LabInfo>& labs, const QList<LabProgre
 {
     bool isNewStudent = true;
     for (int i = 0; i < labs.size(); ++i) {
-        const bool isStarted = progress[i].score > 0;
+        const bool isStarted = progress[i].score > 0 || progress[i].hasSavedRun;
         isNewStudent = isNewStudent && (!labs[i].isInCourse() || (!isStarted && !progress[i].finished));
         if (isStarted && !progress[i].finished && !interruptedLabId.isEmpty() && labs[i].id == interruptedLabId &&
             labs[i].error.isEmpty())

@@ -4,6 +4,7 @@
 #include "gui/kit/theme/theme.h"
 #include "gui/kit/widgets/text/display_text.h"
 #include "gui/kit/widgets/text/markup.h"
+#include "gui/kit/widgets/widget_factories.h"
 #include "gui/kit/widgets/wrap_label.h"
 
 #include <QClipboard>
@@ -38,9 +39,7 @@ CommandCard::CommandCard(const Options& options, QWidget* parent)
     m_expandButton->setCheckable(true);
     m_expandButton->setChecked(options.isInitiallyOpen);
     m_expandButton->setFocusPolicy(Qt::StrongFocus);
-    m_introLabel = new WrapLabel(this);
-    m_introLabel->setText(options.introduction);
-    m_introLabel->setProperty("role", "muted");
+    m_introLabel = makePlainLabel(options.introduction, "muted", this);
     m_commandLabel = new WrapLabel(this);
     m_commandLabel->setFont(Theme::mono(0.95));
     m_commandLabel->setTextFormat(Qt::PlainText);

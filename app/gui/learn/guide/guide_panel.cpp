@@ -9,6 +9,7 @@
 #include "gui/kit/widgets/text/term_label.h"
 #include "gui/kit/widgets/widget_factories.h"
 #include "gui/kit/widgets/wrap_label.h"
+#include "gui/learn/guide/browser_way_card.h"
 #include "gui/learn/guide/command_card.h"
 #include "gui/learn/guide/finish_card.h"
 #include "gui/learn/guide/guide_notices.h"
@@ -83,6 +84,8 @@ GuidePanel::GuidePanel(QWidget* parent)
                                            .title = tr("In production"),
                                            .introduction = tr("A related command for your own cluster:")},
         this);
+    m_browserCard = new BrowserWayCard(this);
+    m_column->addWidget(m_browserCard);
     m_column->addWidget(m_tryCard); // it scrolls with the step, so that it covers no choice
     connect(m_tryCard, &CommandCard::openedByUser, this, [this] { keepInView(m_tryCard); });
     connect(m_scroll->verticalScrollBar(), &QScrollBar::rangeChanged, this, &GuidePanel::closeCutTryCard,
@@ -109,6 +112,7 @@ void GuidePanel::clear()
     m_finishCard->hide();
     m_incidentFooter->showGuide({});
     m_finalCountdown->hide();
+    m_browserCard->hide();
     m_tryCard->hide();
     m_productionCard->hide();
     m_notices->showStarting();

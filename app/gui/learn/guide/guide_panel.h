@@ -18,6 +18,7 @@ class QVBoxLayout;
 
 namespace halab::app {
 
+class BrowserWayCard;
 class FinishCard;
 class HelpButtons;
 class CommandCard;
@@ -134,6 +135,7 @@ private:
     FinishCard* m_finishCard = nullptr;
     IncidentFooter* m_incidentFooter = nullptr;
     WrapLabel* m_translationCredit = nullptr;
+    BrowserWayCard* m_browserCard = nullptr;
     CommandCard* m_tryCard = nullptr; ///< A command for the running lab.
     CommandCard* m_productionCard = nullptr;
     QPointer<QWidget> m_scrollTarget; ///< The widget that the panel keeps in view until the user scrolls.

@@ -3,6 +3,7 @@
 #include "gui/kit/platform/frame.h"
 #include "gui/kit/widgets/layout_flush.h"
 #include "gui/kit/widgets/wrap_label.h"
+#include "gui/learn/guide/browser_way_card.h"
 #include "gui/learn/guide/command_card.h"
 #include "gui/learn/guide/finish_card.h"
 #include "gui/learn/guide/guide_notices.h"
@@ -43,6 +44,8 @@ void GuidePanel::updateStepVisibility()
         m_cards[i]->setVisible(i == shown);
     }
     m_finishCard->setVisible(isFinished && shown < 0);
+    const bool isOpenStep = shown >= 0 && shown < m_cards.size() && !m_cards[shown]->isDone();
+    m_browserCard->setWay(isOpenStep ? m_cards[shown]->step().browser : lab::BrowserWayView());
     updateCommandCards();
     m_stepBar->setShown(shown, m_navigation.firstUnseenStep());
     Q_EMIT finishedStepShown(shown == currentStep() ? -1 : shown);

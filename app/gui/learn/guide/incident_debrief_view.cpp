@@ -4,6 +4,7 @@
 #include "gui/kit/theme/theme.h"
 #include "gui/kit/widgets/text/display_text.h"
 #include "gui/kit/widgets/text/term_label.h"
+#include "gui/kit/widgets/widget_factories.h"
 #include "gui/kit/widgets/wrap_label.h"
 #include "gui/learn/guide/command_card.h"
 #include "gui/learn/guide/pager_card.h"
@@ -42,14 +43,6 @@ private:
     bool m_isAdded;
 };
 
-WrapLabel* makeMutedDebriefLabel(const QString& text, QWidget* parent)
-{
-    auto* label = new WrapLabel(parent);
-    label->setProperty("role", "muted");
-    label->setText(text);
-    return label;
-}
-
 } // namespace
 
 IncidentDebriefView::IncidentDebriefView(const lab::IncidentReport& report, QWidget* parent)
@@ -86,9 +79,7 @@ void IncidentDebriefView::addText(const std::string& markdown)
 
 void IncidentDebriefView::addSectionTitle(const QString& title)
 {
-    auto* label = new WrapLabel(this);
-    label->setProperty("role", "section");
-    label->setText(title);
+    auto* label = makePlainLabel(title, "section", this);
     m_column->addWidget(label);
 }
 
@@ -138,14 +129,14 @@ QWidget* IncidentDebriefView::addRepairBox(const lab::RepairSummary& repair, con
     lines->setContentsMargins(12, 8, 12, 8);
     lines->setSpacing(1);
     for (const auto& hunk : repair.hunks) {
-        lines->addWidget(makeMutedDebriefLabel(sanitizeLine(lab::describeHunkPlace(hunk)), box));
+        lines->addWidget(makePlainLabel(sanitizeLine(lab::describeHunkPlace(hunk)), "muted", box));
         for (const auto& line : hunk.removed)
             lines->addWidget(new RepairLineLabel(line, false, box));
         for (const auto& line : hunk.added)
             lines->addWidget(new RepairLineLabel(line, true, box));
     }
     if (!repair.commands.empty())
-        lines->addWidget(makeMutedDebriefLabel(sanitizeLine(joined(repair.commands)), box));
+        lines->addWidget(makePlainLabel(sanitizeLine(joined(repair.commands)), "muted", box));
     m_column->addWidget(box);
     return box;
 }

@@ -4,6 +4,7 @@
 #include "gui/kit/theme/theme.h"
 #include "gui/kit/widgets/card_widget.h"
 #include "gui/kit/widgets/text/display_text.h"
+#include "gui/kit/widgets/widget_factories.h"
 #include "gui/kit/widgets/wrap_label.h"
 #include "gui/learn/guide/duration_breakdown_bar.h"
 
@@ -32,14 +33,6 @@ QLabel* makeCellLabel(const QString& text, QWidget* parent, bool isMuted = false
         out->setProperty("role", "muted");
     else
         out->setFont(Theme::font(1.0, QFont::DemiBold));
-    return out;
-}
-
-WrapLabel* makeSelectableLabel(const QString& text, QWidget* parent)
-{
-    auto* out = new WrapLabel(parent);
-    out->setText(text);
-    out->setTextInteractionFlags(Qt::TextSelectableByMouse);
     return out;
 }
 

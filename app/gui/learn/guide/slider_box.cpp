@@ -2,6 +2,7 @@
 
 #include "gui/kit/theme/theme.h"
 #include "gui/kit/widgets/text/display_text.h"
+#include "gui/kit/widgets/widget_factories.h"
 #include "gui/kit/widgets/wrap_label.h"
 
 #include <QHBoxLayout>
@@ -15,10 +16,7 @@ namespace {
 
 WrapLabel* addPlainLabel(QBoxLayout& layout, const QString& text, const char* role, QWidget* parent)
 {
-    auto* label = new WrapLabel(parent);
-    label->setTextFormat(Qt::PlainText);
-    label->setProperty("role", role);
-    label->setText(text);
+    auto* label = makePlainLabel(text, role, parent);
     layout.addWidget(label, 1);
     return label;
 }

@@ -1,6 +1,7 @@
 #include "gui/learn/guide/step_summary.h"
 
 #include "gui/kit/widgets/text/display_text.h"
+#include "gui/kit/widgets/widget_factories.h"
 #include "gui/kit/widgets/wrap_label.h"
 #include "gui/learn/guide/check_row.h"
 #include "gui/learn/guide/prediction_view.h"
@@ -40,15 +41,6 @@ bool isPrediction(const lab::StepView& step, const lab::GuideQuestionView& quest
     return step.kind.isPrediction || question.isTime || !question.actualAnswer.empty();
 }
 
-WrapLabel* makePlainLabel(const QString& text, QWidget* parent)
-{
-    auto* label = new WrapLabel(parent);
-    label->setTextFormat(Qt::PlainText);
-    label->setTextInteractionFlags(Qt::TextSelectableByMouse);
-    label->setText(text);
-    return label;
-}
-
 } // namespace
 
 StepSummaryView::StepSummaryView(Checks checks, QWidget* parent)
@@ -81,7 +73,8 @@ void StepSummaryView::show(const lab::StepView& step)
     addCommands(step);
     if (!step.isReplayed || step.solved)
         return;
-    auto* note = makePlainLabel(tr("The lab replayed this step. Its times and names are those of the replay."), this);
+    auto* note =
+        makeSelectableLabel(tr("The lab replayed this step. Its times and names are those of the replay."), this);
     note->setProperty("role", "muted");
     m_column->addWidget(note);
 }
@@ -111,10 +104,11 @@ void StepSummaryView::addCommands(const lab::StepView& step)
     auto* column = new QVBoxLayout(box);
     column->setContentsMargins(12, 7, 12, 7);
     column->setSpacing(1);
-    auto* title = makePlainLabel(tr("The lab did this step"), box);
+    auto* title = makeSelectableLabel(tr("The lab did this step"), box);
     title->setProperty("role", "muted");
     column->addWidget(title);
-    column->addWidget(makePlainLabel(commands.isEmpty() ? tr("The lab only had to wait.") : commands.join(u'\n'), box));
+    column->addWidget(
+        makeSelectableLabel(commands.isEmpty() ? tr("The lab only had to wait.") : commands.join(u'\n'), box));
     m_column->addWidget(box);
 }
 

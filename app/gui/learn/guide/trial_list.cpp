@@ -1,6 +1,7 @@
 #include "gui/learn/guide/trial_list.h"
 
 #include "gui/kit/widgets/text/display_text.h"
+#include "gui/kit/widgets/widget_factories.h"
 #include "gui/kit/widgets/wrap_label.h"
 #include "gui/learn/guide/check_row.h"
 
@@ -29,9 +30,7 @@ void TrialList::showTrials(const lab::StepView& step)
     hide(); // children added to a visible widget would only appear later
     qDeleteAll(findChildren<QWidget*>(QString(), Qt::FindDirectChildrenOnly));
     auto* grid = static_cast<QGridLayout*>(layout());
-    auto* heading = new WrapLabel(this);
-    heading->setProperty("role", "muted");
-    heading->setText(tr("Tried on a copy of your cluster:"));
+    auto* heading = makePlainLabel(tr("Tried on a copy of your cluster:"), "muted", this);
     grid->addWidget(heading, 0, 0, 1, 2);
     for (int i = 0; i < int(m_trials.size()); ++i) {
         const auto& trial = m_trials[std::size_t(i)];

@@ -42,6 +42,12 @@ public:
             addRow({student.name, QString::number(student.exercisesPassed), QString::number(student.points),
                 QString::number(student.minutes)});
         m_html += QStringLiteral("</table>\n");
+        if (!m_report.polls.isEmpty()) {
+            addElement("h2", tr("Votes"));
+            addElement("p", tr("Phones that have voted: %1").arg(m_report.phoneCount), "class=\"muted\"");
+        }
+        for (const auto& poll : m_report.polls)
+            addPoll(poll);
         return m_html;
     }
 
@@ -64,6 +70,13 @@ private:
                     QString::number(m_report.students.size())));
         for (const auto& outcome : exercise.outcomes)
             addElement("p", QStringLiteral("✓  ") + outcome);
+    }
+    void addPoll(const ClassReport::Poll& poll)
+    {
+        beginTable({poll.question, tr("Votes")});
+        for (const auto& answer : poll.answers)
+            addRow({answer.isRight ? answer.text + QStringLiteral("  ✓") : answer.text, QString::number(answer.votes)});
+        m_html += QStringLiteral("</table>\n");
     }
     void beginTable(const QStringList& columns)
     {

@@ -21,11 +21,23 @@ struct ClassReport {
         int exercisesPassed = 0;
         int points = 0, minutes = 0;
     };
+    struct Poll {
+        struct Answer {
+            QString text;
+            int votes = 0;
+            bool isRight = false;
+        };
+
+        QString question;
+        QList<Answer> answers = {};
+    };
 
     QString course;
     QDate from, to;
     QList<Exercise> exercises; ///< The results for each exercise, in the order in which the class did the exercises.
     QList<Student> students;
+    QList<Poll> polls = {}; ///< The questions of the demos that have votes.
+    int phoneCount = 0; ///< The phones that have voted.
 };
 
 QByteArray classReportPdf(const ClassReport& report);

@@ -7,6 +7,7 @@
 #include "gui/views/topology/topology_view.h"
 
 #include <memory>
+#include <set>
 
 namespace halab::app {
 
@@ -27,6 +28,11 @@ QString pictureName(std::size_t step, std::size_t moment)
 std::vector<ReportPicture> renderReportPictures(
     const lab::Recording& recording, const lab::RecordingSummary& report, bool withDark)
 {
+    std::set<Time> times;
+    for (const auto& step : report.steps)
+        for (const auto& moment : step.decisiveMoments)
+            times.insert(moment.at + pictureDelay);
+    const auto recorded = lab::picturesAt(recording, times, pastMessageTravelTime);
     std::vector<ReportPicture> out;
     TopologyView view;
     view.setAlwaysFitted(true);
@@ -37,8 +43,8 @@ std::vector<ReportPicture> renderReportPictures(
             for (const auto& moment : step.decisiveMoments) {
                 const auto at = moment.at + pictureDelay;
                 view.clear();
-                view.showSnapshot(std::make_shared<const lab::Snapshot>(lab::snapshotAt(recording, at)));
-                view.showMessages(messagesAt(lab::eventsUntil(recording, at), at));
+                view.showSnapshot(std::make_shared<const lab::Snapshot>(recorded.at(at).snapshot));
+                view.showMessages(messagesAt(recorded.at(at).recentEvents, at));
                 out[next++].*image = view.grab().toImage().convertToFormat(QImage::Format_RGB888);
             }
         }

@@ -3,7 +3,7 @@
 #include "cli/lab_play.h"
 #include "cli/report_options.h"
 #include "common/language.h"
-#include "common/output_file.h"
+#include "common/output/output_file.h"
 #include "common/recording_file.h"
 #include "common/terminal.h"
 #include "gui/kit/platform/running.h"
@@ -12,7 +12,6 @@
 #include "gui/learn/report/pdf_pages.h"
 #include "gui/learn/report/print_style.h"
 #include "gui/learn/report/web_page.h"
-#include "host/world.h"
 #include "lab/recording/redaction.h"
 
 #include <QApplication>
@@ -49,10 +48,10 @@ QString unprintableInReport(const lab::RecordingSummary& runReport)
 
 Status writeReportForRecording(const std::string& path, const ReportOptions& options)
 {
-    HALAB_TRY(openRecording(path));
+    const auto original = openRecording(path);
+    HALAB_TRY(original);
     // Recordings made with 1.1 or earlier may contain secrets.
-    const auto recording =
-        makeMachineHost()->host().disk().read(path).and_then(lab::redactRecording).and_then(lab::readRecording);
+    const auto recording = lab::redactRecording(original->entries.file()).and_then(lab::readRecording);
     HALAB_TRY(recording);
     const auto runReport = lab::summarizeRecording(*recording);
     if (!runReport)

@@ -67,9 +67,8 @@ BuildCard::BuildCard(QWidget* parent)
     header->setContentsMargins(24, 0, 24, 14);
     header->setSpacing(3);
     m_title = new QLabel(tr("Build a cluster"), this);
-    auto* description = new WrapLabel(this);
-    description->setText(tr("It comes with a working configuration. You can add nodes and draw links while it runs."));
-    description->setProperty("role", "muted");
+    auto* description = makePlainLabel(
+        tr("It comes with a working configuration. You can add nodes and draw links while it runs."), "muted", this);
     header->addWidget(m_title);
     header->addWidget(description);
     column->addLayout(header);

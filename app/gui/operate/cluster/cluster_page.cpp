@@ -1,8 +1,8 @@
 #include "gui/operate/cluster/cluster_page.h"
 
 #include "base/unzip.h"
+#include "common/labs/zipped_lab.h"
 #include "common/link_file.h"
-#include "common/zipped_lab.h"
 #include "gui/kit/platform/browser_texts.h"
 #include "gui/kit/platform/capabilities.h"
 #include "gui/kit/platform/files.h"
@@ -51,7 +51,6 @@ ClusterPage::ClusterPage(QWidget* parent)
     m_scroll->setFocusPolicy(Qt::NoFocus);
     auto* content = new QWidget;
     auto* body = new QVBoxLayout(content);
-    body->setContentsMargins(32, 24, 32, 24);
     body->setSpacing(18);
     m_cardsLayout = new QHBoxLayout;
     m_cardsLayout->setSpacing(16);
@@ -101,11 +100,10 @@ QFrame* ClusterPage::makeStatusBar()
     bar->setObjectName(QStringLiteral("statusBar"));
     auto* row = new QHBoxLayout(bar);
     row->setContentsMargins(16, 5, 16, 5);
-    auto* networkNote = new WrapLabel(bar);
-    networkNote->setText(hasCapability(Capability::Sockets)
+    auto* networkNote = makePlainLabel(hasCapability(Capability::Sockets)
             ? tr("All nodes run inside HA Lab and use only addresses in 127.0.0.0/8")
-            : tr("The nodes run inside this page and reach nothing outside it"));
-    networkNote->setProperty("role", "muted");
+            : tr("The nodes run inside this page and reach nothing outside it"),
+        "muted", bar);
     row->addWidget(networkNote, 1);
     return bar;
 }
@@ -195,7 +193,7 @@ void ClusterPage::open(const QStringList& paths)
         return Q_EMIT openLabRequested(QString::fromStdString(*zipped));
     }
     const auto opened =
-        zipped.error().kind == ErrorKind::NotFound ? clusterFromFiles(paths) : tl::unexpected(zipped.error());
+        zipped.error().kind == ErrorKind::NotFound ? clusterFromFiles(paths) : std::unexpected(zipped.error());
     if (opened)
         return start(*opened, paths);
     const auto title = tr("%1 cannot be opened").arg(sanitizeLine(QFileInfo(paths.value(0)).fileName()));
@@ -261,6 +259,8 @@ void ClusterPage::applyTheme()
 void ClusterPage::updateLayout()
 {
     constexpr int sideBySideWidthMin = 980, threeColumnsWidthMin = 980, twoColumnsWidthMin = 620;
+    const int sideMargin = width() >= scaledToFont(twoColumnsWidthMin) ? 32 : 8;
+    m_scroll->widget()->layout()->setContentsMargins(sideMargin, 24, sideMargin, 24);
     m_cardsLayout->setDirection(
         width() >= scaledToFont(sideBySideWidthMin) ? QBoxLayout::LeftToRight : QBoxLayout::BottomToTop);
     const int columns = width() >= scaledToFont(threeColumnsWidthMin) ? 3

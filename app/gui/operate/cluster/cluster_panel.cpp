@@ -485,7 +485,7 @@ void ClusterPanel::repairFinding(FindingCard* card)
     if (!lab)
         return reportError(lab.error());
     const auto before = m_checked->cluster();
-    auto changes = before ? changesBetween(*before, *lab) : tl::unexpected(before.error());
+    auto changes = before ? changesBetween(*before, *lab) : std::unexpected(before.error());
     if (!changes)
         return reportError(changes.error());
     repair->changes = std::move(*changes);

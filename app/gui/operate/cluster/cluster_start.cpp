@@ -2,8 +2,8 @@
 
 #include "cluster/design/lab_text.h"
 #include "cluster/picture/plan.h"
+#include "common/labs/cluster_folder.h"
 #include "common/open_cluster.h"
-#include "common/zipped_lab.h"
 #include "host/world.h"
 #include "lab/loading/loader.h"
 #include "share/link_lab.h"
@@ -74,7 +74,7 @@ ClusterStart clusterFromSavedFolder(const QString& folder, const QString& title)
     ClusterStart out;
     out.isCopy = isGeneratedCluster(folder.toStdString()) || share::isFromLink({.labFolder = folder.toStdString()});
     out.title = out.isCopy ? title : QFileInfo(folder).fileName();
-    out.savedFolder = out.isCopy || isUnpackedLab(folder.toStdString()) ? QString() : folder;
+    out.savedFolder = !out.isCopy && isOwnClusterFolder(folder.toStdString()) ? folder : QString();
     const auto machine = makeMachineHost();
     if (const auto text = machine->host().disk().read(folder.toStdString() + "/lab.yaml"))
         for (auto& note : lab::parseHeaderNotes(*text))

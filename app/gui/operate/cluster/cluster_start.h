@@ -9,6 +9,7 @@
 #include "lab/session.h"
 
 #include <QString>
+#include <QStringList>
 
 #include <map>
 #include <memory>
@@ -33,6 +34,7 @@ struct ClusterStart {
     /// The lab folder as the user left it. If it is not empty, it runs instead of `lab`.
     std::map<std::string, std::string> restoredFiles = {};
     bool isUnsaved = false; ///< True if the cluster starts with changes that were never saved.
+    QStringList savedDigests = {}; ///< If `isUnsaved`: those of `savedFolder` before these changes.
 };
 
 ClusterStart clusterFromCounts(const convert::ClusterCounts& counts);

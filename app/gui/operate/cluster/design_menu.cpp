@@ -108,9 +108,8 @@ void askForNewName(
 
 void addMoveMenu(QMenu& menu, const lab::Snapshot& snapshot, const std::string& node, const RedesignHandler& redesign)
 {
-    const auto view = std::ranges::find(snapshot.nodes, node, &lab::NodeView::name);
-    if (view == snapshot.nodes.end() || view->isGuest ||
-        (snapshot.site.machines.empty() && snapshot.site.zones.empty()))
+    const auto* view = snapshot.node(node);
+    if (view == nullptr || view->isGuest || (snapshot.site.machines.empty() && snapshot.site.zones.empty()))
         return;
     auto* submenu = menu.addMenu(sanitizeLabel(DesignText::tr("Move to")));
     submenu->setObjectName(QStringLiteral("moveMenu"));

@@ -45,7 +45,6 @@ void FirePanel::clear()
     m_nodesKey.clear();
     m_firedKey.clear();
     m_isFirePending = false;
-    m_sentCounts.clear();
     m_groupKeysByAlert.clear();
     m_labelsEdit->setPlainText(QStringLiteral("alertname=\"TryIt\"\nseverity=\"page\""));
     m_durationBox->setCurrentIndex(0);
@@ -299,7 +298,9 @@ QString FirePanel::notificationCountText(const lab::FiredAlert& alert)
         for (const auto& message :
             forecastAlert(alert.labels, alert.nodes, *m_snapshot, m_peerTimeout, m_servers).notifications)
             groups.push_back(message.groupKey);
-    const int count = m_sentCounts.count(groups, alert.since, m_snapshot->now);
+    int count = 0;
+    for (const auto& group : groups)
+        count = std::max(count, m_notifications.countFiring(group, alert.since, m_snapshot->now));
     return count == 0 ? tr("no notification yet")
         : count == 1  ? tr("1 notification")
                       : tr("%1 notifications").arg(count);

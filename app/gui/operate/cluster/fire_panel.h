@@ -6,7 +6,7 @@
 #include "alertmanager/defaults.h"
 #include "exercise/snapshot.h"
 #include "gui/operate/cluster/alert_texts.h"
-#include "gui/operate/cluster/sent_counts.h"
+#include "tracking/notification_history.h"
 
 #include <QFrame>
 #include <QTimer>
@@ -29,7 +29,7 @@ class FirePanel : public QFrame {
     Q_OBJECT
 
 public:
-    explicit FirePanel(LabController& controller, QWidget* parent = nullptr);
+    FirePanel(LabController& controller, const tracking::NotificationHistory& notifications, QWidget* parent);
 
     /// Resets the panel for a different cluster.
     void clear();
@@ -75,6 +75,7 @@ private:
     void applyTheme();
 
     LabController& m_controller;
+    const tracking::NotificationHistory& m_notifications;
     lab::SnapshotPtr m_snapshot;
     std::vector<RuleAlert> m_rules;
     std::vector<AlertLabels> m_pastedAlerts;
@@ -84,7 +85,6 @@ private:
     QString m_nodesKey, m_firedKey;
     /// True while an alert requested by fireWhenReady() waits for all Alertmanagers to become ready.
     bool m_isFirePending = false;
-    SentCounts m_sentCounts;
     /// The aggregation group keys of each fired alert, by alert ID. A list is empty until its keys are known.
     std::map<std::uint64_t, std::vector<std::string>> m_groupKeysByAlert;
     QTimer m_forecastTimer;

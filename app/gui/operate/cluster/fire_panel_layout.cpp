@@ -24,16 +24,15 @@
 
 namespace halab::app {
 
-FirePanel::FirePanel(LabController& controller, QWidget* parent)
+FirePanel::FirePanel(LabController& controller, const tracking::NotificationHistory& notifications, QWidget* parent)
     : QFrame(parent)
     , m_controller(controller)
+    , m_notifications(notifications)
 {
     setObjectName(QStringLiteral("inspectorPanel")); // shares the style of the inspector
     auto* outer = new QVBoxLayout(this);
     outer->setContentsMargins(0, 0, 0, 0);
     outer->setSpacing(0);
-    connect(&controller, &LabController::eventsArrived, this,
-        [this](const lab::EventBatch& events) { m_sentCounts.addEvents(*events); });
     auto* scroll = new QScrollArea(this);
     scroll->setWidgetResizable(true);
     scroll->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
@@ -178,9 +177,7 @@ void FirePanel::addFiredCard(const lab::FiredAlert& alert)
     row->setContentsMargins(12, 8, 10, 8);
     auto* texts = new QVBoxLayout;
     texts->setSpacing(1);
-    auto* title = new WrapLabel(card);
-    title->setText(alertName(alert.labels));
-    title->setProperty("role", "title");
+    auto* title = makePlainLabel(alertName(alert.labels), "title", card);
     auto* subtitle = new ElidedLabel(card);
     subtitle->setText(labelsTextWithoutName(alert.labels));
     subtitle->setProperty("role", "muted");

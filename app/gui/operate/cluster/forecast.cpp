@@ -27,15 +27,6 @@ json::Value cachedApiResponse(const lab::Snapshot& snapshot, const std::string& 
     return found == snapshot.responses.end() ? json::Value() : json::parse(*found->body).value_or(json::Value());
 }
 
-model::Labels modelLabelsFromJson(const json::Value& alert)
-{
-    std::vector<model::Labels::Pair> pairs;
-    if (const auto* members = alert["labels"].object())
-        for (const auto& [name, value] : *members)
-            pairs.emplace_back(name, value.text());
-    return model::Labels::from(std::move(pairs));
-}
-
 bool isSilencedBy(const json::Value& silence, const model::Labels& labels)
 {
     using Type = model::Matcher::Type;
@@ -69,7 +60,7 @@ QString muteReason(const model::Labels& labels, const alertmanager::Config& conf
             continue;
         const bool isOnBothSides = matchesAll(source, labels); // alerts that match both sides don't inhibit each other
         for (std::size_t i = 0; i < alerts.size(); ++i) {
-            const auto other = modelLabelsFromJson(alerts.at(i));
+            const auto other = model::labelsFromJson(alerts.at(i)["labels"]);
             const bool areEqual = std::ranges::all_of(
                 rule.equal, [&](const std::string& name) { return other.get(name) == labels.get(name); });
             if (areEqual && matchesAll(source, other) && !(isOnBothSides && matchesAll(target, other)))
@@ -112,9 +103,9 @@ AlertForecast forecastAlert(const AlertLabels& labels, const std::vector<std::st
     auto sentLabels = labels;
     for (const auto kind : {lab::NodeKind::Prometheus, lab::NodeKind::Balancer})
         for (const auto& link : snapshot.links) {
-            const auto source = std::ranges::find(snapshot.nodes, link.from, &lab::NodeView::name);
+            const auto* source = snapshot.node(link.from);
             if (link.layer != lab::LinkLayer::Alert || link.cut || std::ranges::count(alertmanagers, link.from) == 0 ||
-                source == snapshot.nodes.end() || source->kind != kind || source->state != lab::NodeState::Running)
+                source == nullptr || source->kind != kind || source->state != lab::NodeState::Running)
                 continue;
             const auto server = servers.find(link.from);
             if (const auto sent = server == servers.end() ? sentLabels : labelsSentBy(server->second, labels)) {
@@ -146,7 +137,7 @@ AlertForecast forecastAlert(const AlertLabels& labels, const std::vector<std::st
         const auto group = route->groupLabels(alert);
         bool groupExists = false;
         for (std::size_t i = 0; i < alerts.size() && !groupExists; ++i) {
-            const auto other = modelLabelsFromJson(alerts.at(i));
+            const auto other = model::labelsFromJson(alerts.at(i)["labels"]);
             const auto matchingRoutes = tree->match(other);
             groupExists =
                 std::ranges::find(matchingRoutes, route) != matchingRoutes.end() && route->groupLabels(other) == group;

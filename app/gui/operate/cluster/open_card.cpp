@@ -1,6 +1,7 @@
 #include "gui/operate/cluster/open_card.h"
 
 #include "gui/kit/widgets/text/display_text.h"
+#include "gui/kit/widgets/widget_factories.h"
 #include "gui/kit/widgets/wrap_label.h"
 #include "gui/learn/course/text_scaling.h"
 #include "gui/operate/cluster/kind_label.h"
@@ -21,9 +22,8 @@ OpenCard::OpenCard(QWidget* parent)
     column->setContentsMargins(24, 18, 24, 18);
     column->setSpacing(3);
     m_title = new QLabel(tr("Open your own files"), this);
-    auto* description = new WrapLabel(this);
-    description->setText(tr("HA Lab starts the cluster that they describe, on this machine only."));
-    description->setProperty("role", "muted");
+    auto* description =
+        makePlainLabel(tr("HA Lab starts the cluster that they describe, on this machine only."), "muted", this);
     column->addWidget(m_title);
     column->addWidget(description);
     column->addSpacing(12);
@@ -46,9 +46,8 @@ QWidget* OpenCard::makeDropArea()
     m_icon = new QLabel(m_dropArea);
     m_dropPrompt = new WrapLabel(m_dropArea);
     m_dropPrompt->setObjectName(QStringLiteral("invitation"));
-    m_supportedFilesLabel = new WrapLabel(m_dropArea);
-    m_supportedFilesLabel->setProperty("role", "muted");
-    m_supportedFilesLabel->setText(QStringLiteral("compose.yaml\nprometheus.yml  alertmanager.yml  rules.yml"));
+    m_supportedFilesLabel = makePlainLabel(
+        QStringLiteral("compose.yaml\nprometheus.yml  alertmanager.yml  rules.yml"), "muted", m_dropArea);
     for (auto* label : {m_icon, static_cast<QLabel*>(m_dropPrompt), static_cast<QLabel*>(m_supportedFilesLabel)})
         label->setAlignment(Qt::AlignCenter);
     m_errorBox = new QFrame(m_dropArea);

@@ -3,6 +3,7 @@
 #include "base/edit/line_diff.h"
 #include "base/unzip.h"
 #include "base/utf8.h"
+#include "common/output/output_folder.h"
 #include "convert/imported_cluster.h"
 #include "convert/lab_folder.h"
 #include "convert/selection.h"
@@ -73,6 +74,7 @@ Result<OwnFiles> OwnFiles::read(const QStringList& paths)
         scope << QString::fromStdString(deploy::findPairFolder(disk, absolutePaths.front()));
     const auto common = commonAncestorFolder(scope);
     const auto folder = common.toStdString();
+    HALAB_TRY(recoverInterruptedWrite(folder));
     auto files = deploy::collectFiles(disk, absolutePaths);
     HALAB_TRY(files);
 
@@ -100,11 +102,11 @@ Result<OwnFiles> OwnFiles::read(const QStringList& paths)
     if (std::ranges::any_of(out.deployment().servers, isMonitoringServer))
         return out;
     if (!out.m_input.errors.empty())
-        return tl::unexpected(out.m_input.errors.front());
+        return std::unexpected(out.m_input.errors.front());
     for (const auto& [name, text] : out.m_texts) // invalid YAML yields no server, so report its parse error
         if (name.ends_with(".yml") || name.ends_with(".yaml"))
             if (auto loaded = yaml::load(text, name, yaml::Dialect::GoV2); !loaded)
-                return tl::unexpected(std::move(loaded).error());
+                return std::unexpected(std::move(loaded).error());
     return fail(ErrorKind::InvalidInput, deploy::explainNoServers(out.m_input));
 }
 

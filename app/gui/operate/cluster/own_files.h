@@ -3,7 +3,7 @@
 // An in-memory copy of the user's Prometheus and Alertmanager deployment files, with the parsed deployment and its lint
 // findings. Repairs change only this copy. Only FilePatch writes the originals.
 
-#include "common/file_patch.h"
+#include "common/output/file_patch.h"
 #include "convert/cluster.h"
 #include "deploy/sources/source.h"
 #include "lint/coverage.h"

@@ -36,7 +36,7 @@ DrillDetailsView::DrillDetailsView(QWidget* parent)
     setFocusPolicy(Qt::StrongFocus);
 }
 
-void DrillDetailsView::addCause(QList<Block>& blocks, const rootcause::RootCause& cause)
+void DrillDetailsView::addCause(QList<Block>& blocks, const verdict::RootCause& cause)
 {
     blocks << Block{tr("Why"), sectionRole} << Block{sanitizeText(cause.explanation.text)};
     for (const auto& [location, line] : cause.locations)
@@ -63,7 +63,7 @@ void DrillDetailsView::addCause(QList<Block>& blocks, const rootcause::RootCause
 }
 
 void DrillDetailsView::showFinding(
-    const rootcause::DeploymentDrillResult& result, std::size_t index, bool isDrillFinished)
+    const verdict::DeploymentDrillResult& result, std::size_t index, bool isDrillFinished)
 {
     const auto& finding = result.report.findings.at(index);
     const auto& failures = finding.run.failures;

@@ -3,7 +3,7 @@
 // The details pane next to the drill table. For a finding, it shows the timeline and the cause. For a table row without
 // findings, it shows the verdicts. It can also list what the drill assumed or did not try.
 
-#include "rootcause/deployment_drill.h"
+#include "verdict/deployment_drill.h"
 
 #include <QList>
 #include <QScrollArea>
@@ -18,7 +18,7 @@ public:
 
     /// Shows the finding at `index`. If `isDrillFinished` is true, the search for causes is over, so a finding without
     /// a cause will not get one.
-    void showFinding(const rootcause::DeploymentDrillResult& result, std::size_t index, bool isDrillFinished);
+    void showFinding(const verdict::DeploymentDrillResult& result, std::size_t index, bool isDrillFinished);
     /// Shows the row's verdict for each promise (a guarantee that the drill tests). If `row` is nullptr, only explains
     /// the promises.
     void showRow(const drill::DrillRow* row);
@@ -36,7 +36,7 @@ private:
         bool operator==(const Block&) const = default;
     };
 
-    static void addCause(QList<Block>& blocks, const rootcause::RootCause& cause);
+    static void addCause(QList<Block>& blocks, const verdict::RootCause& cause);
     void showBlocks(QList<Block> blocks);
 
     QList<Block> m_blocks;

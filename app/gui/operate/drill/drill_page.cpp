@@ -11,7 +11,7 @@
 #include "gui/operate/drill/drill_table.h"
 #include "gui/views/accessibility/announcer.h"
 #include "gui/workspace/panes/run_header_bar.h"
-#include "rootcause/judge.h"
+#include "verdict/judge.h"
 
 #include <QProgressBar>
 #include <QPushButton>
@@ -22,7 +22,7 @@
 namespace halab::app {
 
 void DrillPage::begin(
-    const QString& title, rootcause::DrillInput input, ClusterUpdater updateCluster, const DrillUpdate* known)
+    const QString& title, verdict::DrillInput input, ClusterUpdater updateCluster, const DrillUpdate* known)
 {
     m_header->title()->setText(tr("Drill: %1").arg(sanitizeLine(title)));
     const bool isCurrent = m_lastUpdate.isFinished && !m_isStopped && !m_isResultBorrowed &&
@@ -69,7 +69,7 @@ void DrillPage::onDrillUpdate(const DrillUpdate& drillUpdate)
     const bool isBroken = !report.findings.empty() && !report.findings.front().isUnavoidable();
     const bool hasVerdict = drillUpdate.isFinished || isBroken;
     m_headline->setText(hasVerdict ? sanitizeText(report.headline) : tr("Trying each failure…"));
-    const drill::ClusterVerdict verdict = rootcause::makeVerdict(m_lastUpdate.result);
+    const drill::ClusterVerdict verdict = verdict::makeVerdict(m_lastUpdate.result);
     m_rows->setText(drillUpdate.isFinished ? sanitizeLine(joined(verdict.rows, " · ", drill::describeRow)) : QString());
     m_summary->setText(drillUpdate.isFinished
             ? sanitizeText(trimSpace(report.summary + " " + verdict.scope))
@@ -212,7 +212,7 @@ void DrillPage::applyRepair()
     const auto* cause = index ? m_lastUpdate.result.causeOf(*index) : nullptr;
     if (cause == nullptr || !cause->repair)
         return;
-    auto after = rootcause::withRepairApplied(m_input, cause->repair->edits);
+    auto after = verdict::withRepairApplied(m_input, cause->repair->edits);
     if (!after)
         return showNote(tr("Could not fix this: %1").arg(sanitizeText(after.error().toString())));
     const bool wasAppliedToCluster = m_updateCluster && m_updateCluster(m_input.ownCluster(), after->ownCluster());

@@ -42,7 +42,7 @@ public:
     /// original cluster. If it is empty, repairs affect only the drill's copy of the cluster. A complete result is kept
     /// if the files are the same as in the previous call.
     /// With `known`, the page shows that result instead, and offers to try more.
-    void begin(const QString& title, rootcause::DrillInput input, ClusterUpdater updateCluster = {},
+    void begin(const QString& title, verdict::DrillInput input, ClusterUpdater updateCluster = {},
         const DrillUpdate* known = nullptr);
     /// Cancels all background work.
     void cancel();
@@ -61,7 +61,7 @@ Q_SIGNALS:
     void copyLinkRequested();
     /// Emitted when the recording for "Watch it" is ready.
     void recordingReady(const QByteArray& file, const halab::drill::DrillFinding& finding,
-        const std::optional<halab::rootcause::RootCause>& cause);
+        const std::optional<halab::verdict::RootCause>& cause);
 
 protected:
     bool focusNextPrevChild(bool next) override;
@@ -70,7 +70,7 @@ protected:
 private:
     /// The data needed to undo one configuration repair that was applied from the drill page.
     struct AppliedRepair {
-        rootcause::DrillInput previousInput;
+        verdict::DrillInput previousInput;
         bool wasAppliedToCluster = false;
     };
 
@@ -96,7 +96,7 @@ private:
 
     AsyncDrillRunner* m_runner;
     drill::DrillOptions m_options;
-    rootcause::DrillInput m_input;
+    verdict::DrillInput m_input;
     /// The repairs that the user has applied, newest last. Serves as the undo stack.
     std::vector<AppliedRepair> m_repairs;
     ClusterUpdater m_updateCluster;

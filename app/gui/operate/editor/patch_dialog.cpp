@@ -67,7 +67,7 @@ PatchDialog::PatchDialog(const FilePatch& patch, const pairing::DesignPatch& not
             : tr("Save this patch, and run git apply with it in the folder of your files."),
         "title");
     if (hasChanges)
-        column->addWidget(makeDiffView(patch.toUnifiedDiff(), this), 1);
+        column->addWidget(makeDiffView(patch.toMaskedDiff(), this), 1);
     addText(new WrapLabel(this), "patchOmissions",
         notes.omissions.empty() ? QString()
                                 : tr("Not in the patch:") + sanitizeText("\n• " + joined(notes.omissions, "\n• ")),

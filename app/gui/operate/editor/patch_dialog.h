@@ -2,7 +2,7 @@
 
 // "Apply to my files…": shows the patch from an edited design to the user's files, and applies or saves it.
 
-#include "common/file_patch.h"
+#include "common/output/file_patch.h"
 #include "pairing/design_patch.h"
 
 #include <QDialog>

@@ -121,6 +121,7 @@ QWidget* SettingsForm::makeButtons()
 void SettingsForm::setDesign(const lab::ClusterDesign& design)
 {
     m_design = design;
+    m_isSubmitted = false;
     if (isVisible())
         refresh();
 }
@@ -158,6 +159,7 @@ void SettingsForm::setPart(const lab::DesignPart& part)
 {
     if (std::exchange(m_part, part) == part)
         return;
+    m_isSubmitted = false;
     for (FormRow* row : std::exchange(m_rows, {})) {
         row->hide();
         row->deleteLater();
@@ -174,6 +176,24 @@ void SettingsForm::forgetDraft(const lab::DesignPart& part)
     m_drafts.erase({part.kind, part.name});
     if (part == m_part && isVisible())
         refresh();
+}
+
+QCborArray SettingsForm::saveDrafts() const
+{
+    QCborArray out;
+    for (const auto& [part, entry] : m_drafts)
+        for (const auto& [key, value] : entry.typed)
+            out.append(QCborArray{int(part.first), QString::fromStdString(part.second), QString::fromStdString(key),
+                QString::fromStdString(value)});
+    return out;
+}
+
+void SettingsForm::restoreDrafts(const QCborArray& saved)
+{
+    for (const QCborValue field : saved) {
+        const auto text = [&field](int index) { return field[index].toString().toStdString(); };
+        m_drafts[{PartKind(field[0].toInteger()), text(1)}].typed[text(2)] = text(3);
+    }
 }
 
 void SettingsForm::focusFirstField()
@@ -231,6 +251,7 @@ void SettingsForm::showRows(const lab::DesignForm& form)
         connect(row, &FormRow::submitted, this, &SettingsForm::submitUnlessLossy);
         connect(row, &FormRow::edited, this, [this, row, isChoice](const std::string& value) {
             draft().typed[row->key()] = value;
+            m_isSubmitted = false;
             if (isChoice) // it may change the other fields
                 refresh();
             else
@@ -315,8 +336,11 @@ void SettingsForm::showRouting(bool isValid, bool isChanged)
 
 void SettingsForm::submit()
 {
-    if (const auto edit = validate(); edit && (m_part.name.empty() || !edit->values.empty()))
-        Q_EMIT editRequested(*edit);
+    const auto edit = m_isSubmitted ? std::nullopt : validate();
+    if (!edit || (!m_part.name.empty() && edit->values.empty()))
+        return;
+    m_isSubmitted = true;
+    Q_EMIT editRequested(*edit);
 }
 
 void SettingsForm::submitUnlessLossy()

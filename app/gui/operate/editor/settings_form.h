@@ -6,6 +6,7 @@
 #include "cluster/design/forms/design_form.h"
 #include "gui/operate/editor/routing_table.h"
 
+#include <QCborArray>
 #include <QTimer>
 #include <QWidget>
 
@@ -37,6 +38,9 @@ public:
     /// Forgets what was typed into the form of `part`, after it has been applied.
     void forgetDraft(const lab::DesignPart& part);
     void forgetAllDrafts() { m_drafts.clear(); }
+    /// Returns what was typed into all forms, in the form that restoreDrafts() takes.
+    QCborArray saveDrafts() const;
+    void restoreDrafts(const QCborArray& saved);
     void focusFirstField();
     /// Returns the parts into whose forms the user has typed a change without applying it.
     std::vector<lab::DesignPart> listUnappliedParts() const;
@@ -86,6 +90,7 @@ private:
     lab::ClusterDesign m_preview;
     std::string m_previewName;
     bool m_takesFromOthers = false; ///< True if, in the preview, this part gets alerts that another receiver loses.
+    bool m_isSubmitted = false; ///< Since the last input or design. A double click must not apply the form twice.
     int m_generation = 0; ///< Incremented by each refresh, so that the answer to an older test alert is dropped.
     QTimer m_refreshTimer;
     QScrollArea* m_scroll;

@@ -1,6 +1,5 @@
 #include "gui/operate/editor/topology_editor.h"
 
-#include "base/ranges.h"
 #include "base/text.h"
 #include "cluster/design/link_settings.h"
 #include "gui/kit/widgets/text/display_text.h"
@@ -63,10 +62,10 @@ void TopologyEditor::toggleInGroup(const std::string& node)
 lab::DesignEdit TopologyEditor::extendToGroup(lab::DesignEdit edit) const
 {
     const bool isMove = edit.verb == lab::DesignEdit::move;
-    if ((!isMove && edit.verb != lab::DesignEdit::remove) || !containsValue(m_overlay->group(), edit.name))
+    if ((!isMove && edit.verb != lab::DesignEdit::remove) || !std::ranges::contains(m_overlay->group(), edit.name))
         return edit;
     for (const lab::NodeSpec& node : m_nodes)
-        if (node.name != edit.name && containsValue(m_overlay->group(), node.name) &&
+        if (node.name != edit.name && std::ranges::contains(m_overlay->group(), node.name) &&
             !(isMove && (node.isDerived || node.machine == edit.to)))
             edit.others.push_back(node.name);
     return edit;
@@ -115,7 +114,7 @@ bool TopologyEditor::press(const QMouseEvent& event)
         m_view.setFocus();
         return true;
     }
-    if (!containsValue(m_overlay->group(), node))
+    if (!std::ranges::contains(m_overlay->group(), node))
         m_overlay->setGroup({});
     if (!node.empty())
         m_drag = Drag{.node = node, .start = event.position(), .isFromHandle = !handle.empty()};

@@ -47,9 +47,7 @@ ExportOverview::ExportOverview(QWidget* parent)
         rows->setContentsMargins(18, 0, 14, 10);
         rows->addWidget(makeHairline(section));
         rows->addSpacing(4);
-        auto* heading = new WrapLabel(section);
-        heading->setProperty("role", "title");
-        heading->setText(title);
+        auto* heading = makePlainLabel(title, "title", section);
         rows->addWidget(heading);
         column->addWidget(section);
         return section;

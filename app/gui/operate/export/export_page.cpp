@@ -2,8 +2,9 @@
 
 #include "base/i18n.h"
 #include "base/text.h"
-#include "common/export_folder.h"
-#include "common/output_file.h"
+#include "common/output/audience.h"
+#include "common/output/export_folder.h"
+#include "common/output/output_file.h"
 #include "convert/server_node.h"
 #include "export/configuration/sample_jobs.h"
 #include "gui/kit/platform/capabilities.h"
@@ -201,6 +202,8 @@ void ExportPage::save(const QString& folder)
     }
     if (m_export.files.empty() || !m_settingsForm->isValid()) // The page says why.
         return;
+    if (const auto recovered = recoverInterruptedWrite(path); !recovered)
+        return showMessageBox(this, sanitizeText(recovered.error().toString()));
     if (const auto releases = readExportedReleases(path); std::exchange(m_existingReleases, releases) != releases) {
         regenerate(false); // so that the export in that folder is not downgraded
         m_pendingSave = [this, folder, hadLosses = m_export.alertVerdicts.hasLosses()] {
@@ -234,6 +237,8 @@ void ExportPage::save(const QString& folder)
 void ExportPage::write(const QString& folder, bool mayReplace)
 {
     const auto path = folder.toStdString();
+    if (!mayReplace) // A design does not know who could read the files from which it came.
+        std::ignore = makePrivateFolder(path); // fails on file systems without modes
     const auto saved = saveExport(m_export, path, mayReplace);
     if (!saved)
         return showMessageBox(this, sanitizeText(saved.error().toString()));

@@ -7,6 +7,7 @@
 #include "gui/kit/widgets/check_box.h"
 #include "gui/kit/widgets/tab_strip.h"
 #include "gui/kit/widgets/text/display_text.h"
+#include "gui/kit/widgets/widget_factories.h"
 #include "gui/kit/widgets/wrap_label.h"
 #include "gui/operate/export/pair_list.h"
 
@@ -20,14 +21,6 @@
 namespace halab::app {
 
 namespace {
-
-QLabel* makeHeading(const QString& text, QWidget* parent)
-{
-    auto* label = new WrapLabel(parent);
-    label->setText(text);
-    label->setProperty("role", "section");
-    return label;
-}
 
 QLineEdit* makeField(const char* name, const QString& title, const QString& placeholder, QWidget* parent)
 {
@@ -49,10 +42,10 @@ ExportSettingsForm::ExportSettingsForm(QWidget* parent)
     column->setSpacing(6);
     const auto addHeading = [&](const QString& text, QWidget* owner, QVBoxLayout* layout) {
         layout->addSpacing(6);
-        layout->addWidget(makeHeading(text, owner));
+        layout->addWidget(makePlainLabel(text, "section", owner));
     };
 
-    column->addWidget(makeHeading(tr("Where will it run?"), this));
+    column->addWidget(makePlainLabel(tr("Where will it run?"), "section", this));
     m_targets = new PairList(tr("Where will it run?"), this);
     m_targets->setObjectName(QStringLiteral("exportTargets"));
     QList<PairList::Row> rows;
@@ -84,8 +77,8 @@ ExportSettingsForm::ExportSettingsForm(QWidget* parent)
     m_nameField->setToolTip(tr("Tells this export from other monitoring in the same place."));
     m_namespaceField = makeField("exportNamespace", tr("Namespace"),
         QString::fromStdString(std::string(exports::defaultExportNamespace)), m_namesBox);
-    m_namespaceHeading = makeHeading(tr("Namespace"), m_namesBox);
-    names->addWidget(makeHeading(tr("Name"), m_namesBox), 0, 0);
+    m_namespaceHeading = makePlainLabel(tr("Namespace"), "section", m_namesBox);
+    names->addWidget(makePlainLabel(tr("Name"), "section", m_namesBox), 0, 0);
     names->addWidget(m_nameField, 1, 0);
     names->addWidget(m_namespaceHeading, 0, 1);
     names->addWidget(m_namespaceField, 1, 1);
@@ -140,7 +133,7 @@ void ExportSettingsForm::addReleaseFields()
         auto* field = makeField(name, tr("Release of %1").arg(program), tr("default release"), m_releasesBox);
         field->setToolTip(
             tr("Enter a release, or recommended. By default, the export keeps the release in your files."));
-        grid->addWidget(makeHeading(program, m_releasesBox), 0, column);
+        grid->addWidget(makePlainLabel(program, "section", m_releasesBox), 0, column);
         grid->addWidget(field, 1, column);
         connect(field, &QLineEdit::textChanged, this, [this] { Q_EMIT changed(true); });
         return field;
@@ -305,7 +298,7 @@ void ExportSettingsForm::showErrors(const exports::ExportResult& exported)
         return std::ranges::count(exported.missingValues, kind, &exports::MissingValue::kind) > 0;
     };
     QString text;
-    QWidget* anchor = m_notificationUrlField;
+    const QWidget* anchor = m_notificationUrlField;
     if (!exported.unusedOptions.empty()) {
         const auto& [option, reason] = exported.unusedOptions.front();
         text = tr("This has no effect. %1").arg(sanitizeText(reason));

@@ -1,6 +1,6 @@
 #include "gui/operate/export/export_trial.h"
 
-#include "export_trial/export_trial.h"
+#include "verdict/export_trial.h"
 
 #include <utility>
 
@@ -44,14 +44,14 @@ void ExportTrial::start()
     setValue(0);
     show();
     m_runner.start(
-        [exported = m_export] { return export_trial::makeTrialInput(exported); }, optionsFor(export_trial::trialDepth));
+        [exported = m_export] { return verdict::makeTrialInput(exported); }, optionsFor(verdict::trialDepth));
 }
 
 void ExportTrial::showProgress(const DrillUpdate& update)
 {
     if (update.isFinished) {
         cancel();
-        return Q_EMIT finished(export_trial::withVerdict(m_export, makeVerdict(update.result)));
+        return Q_EMIT finished(verdict::withVerdict(m_export, makeVerdict(update.result)));
     }
     const drill::DrillReport& report = update.result.report;
     setRange(0, int(report.runs));

@@ -3,6 +3,7 @@
 #include "base/text.h"
 #include "export/documents/summary.h"
 #include "gui/kit/widgets/text/display_text.h"
+#include "gui/kit/widgets/widget_factories.h"
 #include "gui/kit/widgets/wrap_label.h"
 #include "gui/operate/export/command_row.h"
 #include "gui/operate/export/runbook_widgets.h"
@@ -34,9 +35,7 @@ QWidget* VerificationList::makeRow(const Row& row)
     auto* box = new QWidget(this);
     QVBoxLayout* column = makeRunbookColumn(box);
     if (!row.machines.empty()) {
-        auto* heading = new WrapLabel(box);
-        heading->setProperty("role", "section");
-        heading->setText(tr("On %1").arg(sanitizeLine(row.machines)));
+        auto* heading = makePlainLabel(tr("On %1").arg(sanitizeLine(row.machines)), "section", box);
         column->addWidget(heading);
     }
     column->addWidget(makeRunbookLabel(row.description, box));

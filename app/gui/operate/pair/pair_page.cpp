@@ -52,7 +52,7 @@ void annotateFile(const FilePatch::File& file, const std::vector<std::string>& r
             out.push_back({.text = "…"});
         for (shown = std::max(shown, hunk.from - context); shown < hunk.to; ++shown) {
             const auto index = std::size_t(shown);
-            out.push_back({.text = lines[index], .origin = Unchanged});
+            out.push_back({.text = file.secretLines.mask(lines[index]), .origin = Unchanged});
             if (shown >= hunk.from)
                 out.back().origin = shown - hunk.from < hunk.originalTo - hunk.originalFrom ? Changed : Added;
             if (index < reasons.size())
@@ -114,7 +114,7 @@ std::shared_ptr<OwnFiles> withDesignEdits(
         omissions = edits->omissions;
     if (edits && edits->files.empty())
         return files;
-    auto edited = edits ? files->withTexts(edits->files) : tl::unexpected(edits.error());
+    auto edited = edits ? files->withTexts(edits->files) : std::unexpected(edits.error());
     if (edited)
         return std::make_shared<OwnFiles>(std::move(*edited));
     omissions = {PairPage::tr("Your edits in the window, because of this error: %1")
@@ -218,9 +218,7 @@ QWidget* PairPage::makeForm(QWidget* parent)
         return field;
     };
     m_machines = new QWidget(form);
-    auto* question = new WrapLabel(m_machines);
-    question->setText(tr("Where does the second one run?"));
-    question->setProperty("role", "title");
+    auto* question = makePlainLabel(tr("Where does the second one run?"), "title", m_machines);
     auto* choices = new QVBoxLayout(m_machines);
     choices->setContentsMargins(0, 0, 0, 0);
     choices->addWidget(question);
@@ -313,7 +311,7 @@ void PairPage::startUpdate()
             return out;
         auto texts = out.result.files;
         texts.insert(current->texts().begin(), current->texts().end());
-        auto patch = makeFilePatch(opened->originals(), texts);
+        auto patch = makePairPatch(opened->originals(), texts, out.result);
         if (!patch)
             return Outcome{{.problem = patch.error().toString()}};
         out.patch = std::move(*patch);

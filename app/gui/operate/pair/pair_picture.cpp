@@ -17,7 +17,7 @@ lab::picture::DiagramSheet buildPairSheet(const pairing::PairResult& result)
     const auto nodes = result.problem.empty() ? convert::makeNodesWithoutRejectedSettings(result.deployment)
                                               : fail(ErrorKind::NotFound, {});
     const auto exercise =
-        nodes ? convert::loadLabFromFiles(convert::toLabFolder(*nodes, "pair").files) : tl::unexpected(nodes.error());
+        nodes ? convert::loadLabFromFiles(convert::toLabFolder(*nodes, "pair").files) : std::unexpected(nodes.error());
     if (!exercise)
         return {};
     std::set<std::string> newNodes;

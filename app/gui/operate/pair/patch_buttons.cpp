@@ -1,9 +1,10 @@
 #include "gui/operate/pair/patch_buttons.h"
 
-#include "common/output_file.h"
+#include "common/output/output_file.h"
 #include "gui/kit/platform/capabilities.h"
 #include "gui/kit/platform/files.h"
 #include "gui/kit/widgets/text/display_text.h"
+#include "host/disk.h"
 
 #include <QHBoxLayout>
 #include <QPushButton>
@@ -59,7 +60,9 @@ void PatchButtons::save()
             .filters = QStringLiteral("*.patch"),
             .initialPath = QStringLiteral("halab.patch")},
         [this](const QString& path) {
-            const auto written = writeOutputFile(path.toStdString(), OutputKind::Patch, m_patch.toUnifiedDiff());
+            // The patch quotes the user's files, which may be private.
+            const std::string diff = std::string(savedPatchHeader) + m_patch.toUnifiedDiff();
+            const auto written = writeOutputFiles({.files = {{path.toStdString(), {diff, 0600}}}}, OutputKind::Patch);
             if (!written)
                 return Q_EMIT failed(tr("Not saved: %1").arg(sanitizeText(written.error().toString())));
             deliverSavedFile(path);

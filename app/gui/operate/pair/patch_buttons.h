@@ -2,7 +2,7 @@
 
 // The buttons that apply or save a patch, for the pair page and the patch dialog. A browser can only save it.
 
-#include "common/file_patch.h"
+#include "common/output/file_patch.h"
 
 #include <QWidget>
 

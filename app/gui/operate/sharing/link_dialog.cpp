@@ -4,13 +4,14 @@
 #include "base/url.h"
 #include "cluster/design/lab_text.h"
 #include "common/link_file.h"
-#include "common/output_file.h"
+#include "common/output/output_file.h"
 #include "gui/kit/platform/files.h"
 #include "gui/kit/platform/own_address.h"
 #include "gui/kit/theme/theme.h"
 #include "gui/kit/widgets/controls/combo_box.h"
 #include "gui/kit/widgets/flow_layout.h"
 #include "gui/kit/widgets/text/display_text.h"
+#include "gui/kit/widgets/widget_factories.h"
 #include "gui/kit/widgets/wrap_label.h"
 #include "share/link_description.h"
 
@@ -37,14 +38,6 @@ template <class Widget> Widget* withNames(Widget* widget, const char* name, cons
     widget->setObjectName(QString::fromLatin1(name));
     widget->setAccessibleName(accessibleName);
     return widget;
-}
-
-WrapLabel* makeRoleLabel(const QString& text, const char* role, QWidget* parent)
-{
-    auto* label = new WrapLabel(parent);
-    label->setText(text);
-    label->setProperty("role", role);
-    return label;
 }
 
 } // namespace
@@ -84,7 +77,7 @@ QWidget* LinkDialog::makeBody()
     auto* column = new QVBoxLayout(body);
     column->setContentsMargins(0, 0, 0, 0);
     const auto add = [&](auto* widget, const char* name, const QString& heading) {
-        column->addWidget(makeRoleLabel(heading, "section", body));
+        column->addWidget(makePlainLabel(heading, "section", body));
         column->addWidget(withNames(widget, name, heading));
         return widget;
     };
@@ -93,7 +86,7 @@ QWidget* LinkDialog::makeBody()
         m_targetSelector->addItem(draft.first);
     m_targetSelector->setCurrentIndex(m_offers.defaultIndex);
     if (!m_offers.unavailableReason.isEmpty())
-        column->addWidget(withNames(makeRoleLabel(m_offers.unavailableReason, "muted", body), "linkLack"));
+        column->addWidget(withNames(makePlainLabel(m_offers.unavailableReason, "muted", body), "linkLack"));
     m_contentSelector = add(new ComboBox(body), "linkParts", tr("What it contains"));
     for (auto* box : {m_targetSelector, m_contentSelector}) {
         box->setSizeAdjustPolicy(QComboBox::AdjustToMinimumContentsLengthWithIcon);
@@ -106,7 +99,7 @@ QWidget* LinkDialog::makeBody()
     m_contentView->setTextInteractionFlags(Qt::TextSelectableByMouse | Qt::TextSelectableByKeyboard);
     m_contentView->setTabChangesFocus(true);
     column->addWidget(m_contentView, 1);
-    m_privacyNote = withNames(makeRoleLabel({}, "muted", body), "linkRemains");
+    m_privacyNote = withNames(makePlainLabel({}, "muted", body), "linkRemains");
     column->addWidget(m_privacyNote);
     const auto hostingAddress = currentPageUrl();
     m_pageAddressField =

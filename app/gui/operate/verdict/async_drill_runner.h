@@ -4,7 +4,7 @@
 // on the GUI thread.
 
 #include "lab/live/drill_recording.h"
-#include "rootcause/deployment_drill.h"
+#include "verdict/deployment_drill.h"
 
 #include <QObject>
 
@@ -16,15 +16,15 @@ namespace halab::app {
 
 /// The results of a drill so far.
 struct DrillUpdate {
-    rootcause::DeploymentDrillResult result = {};
+    verdict::DeploymentDrillResult result = {};
     std::shared_ptr<const drill::Scenario> scenario = {};
-    std::shared_ptr<const rootcause::DrillInput> input = {}; ///< nullptr if it could not be made.
+    std::shared_ptr<const verdict::DrillInput> input = {}; ///< nullptr if it could not be made.
     /// True while the drill searches for the causes of its findings.
     bool isExplaining = false;
     bool isFinished = false; ///< this is the drill's last update
 };
 
-using DrillInputMaker = std::function<Result<rootcause::DrillInput>()>;
+using DrillInputMaker = std::function<Result<verdict::DrillInput>()>;
 
 class AsyncDrillRunner : public QObject {
     Q_OBJECT
@@ -36,6 +36,9 @@ public:
     /// Makes drills run in short time slices on the calling thread, as in the browser build, even if threads are
     /// available.
     void useOneThread() { m_isTimeSliced = true; }
+
+    /// Makes the runner keep the results of its latest complete drills, and report one at once if its input returns.
+    void rememberResults();
 
     /// Starts a drill, and cancels any previous drill or recording. `makeInput` is called in the background. If it
     /// fails, the only update has its error as the headline.
@@ -62,6 +65,9 @@ private:
     /// Cancels the job of `token`, then replaces the token with a new one and returns it.
     static std::shared_ptr<JobToken> renewToken(std::shared_ptr<JobToken>& token);
 
+    class ResultCache;
+
+    std::shared_ptr<ResultCache> m_results; ///< nullptr unless rememberResults() was called.
     std::shared_ptr<JobToken> m_drillToken, m_recordingToken;
     bool m_isTimeSliced;
 };

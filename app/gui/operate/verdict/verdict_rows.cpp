@@ -58,7 +58,7 @@ void VerdictRows::setRows(const drill::ClusterVerdict& verdict, const drill::Clu
 
 void VerdictRows::setCell(int row, int column, const QString& text, const QString& role)
 {
-    QLayoutItem* item = m_grid->itemAtPosition(row, column);
+    const QLayoutItem* item = m_grid->itemAtPosition(row, column);
     auto* label = item != nullptr ? static_cast<WrapLabel*>(item->widget()) : new WrapLabel(this);
     if (item == nullptr) {
         label->setSizePolicy(QSizePolicy::Ignored, label->sizePolicy().verticalPolicy());

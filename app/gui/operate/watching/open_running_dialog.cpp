@@ -4,6 +4,7 @@
 #include "gui/kit/theme/theme.h"
 #include "gui/kit/widgets/check_box.h"
 #include "gui/kit/widgets/text/display_text.h"
+#include "gui/kit/widgets/widget_factories.h"
 #include "gui/kit/widgets/wrap_label.h"
 
 #include <QDialogButtonBox>
@@ -41,11 +42,10 @@ OpenRunningDialog::OpenRunningDialog(QWidget* parent)
     auto* title = new WrapLabel(this);
     title->setFont(Theme::font(1.2, QFont::DemiBold));
     title->setText(tr("Open a running cluster"));
-    auto* description = new WrapLabel(this);
-    description->setProperty("role", "muted");
-    description->setText(
+    auto* description = makePlainLabel(
         tr("Enter the addresses of your Prometheus servers and Alertmanagers, one on each line. HA Lab only "
-           "reads from them: it sends a few GET requests a second and changes nothing."));
+           "reads from them: it sends a few GET requests a second and changes nothing."),
+        "muted", this);
     m_addresses->setObjectName(QStringLiteral("runningAddresses"));
     m_addresses->setPlaceholderText(QStringLiteral("http://prometheus-1:9090\nhttp://alertmanager-1:9093"));
     m_addresses->setPlainText(QSettings().value(lastAddressesKey()).toString());

@@ -30,11 +30,10 @@ WatchLink::WatchLink(QObject* parent)
         if (generation == m_generation)
             Q_EMIT copied(folder);
     });
-    connect(
-        m_worker, &WatchWorker::copiedForDrill, this, [this](const rootcause::DrillInput& input, quint64 generation) {
-            if (generation == m_generation)
-                Q_EMIT copiedForDrill(input);
-        });
+    connect(m_worker, &WatchWorker::copiedForDrill, this, [this](const verdict::DrillInput& input, quint64 generation) {
+        if (generation == m_generation)
+            Q_EMIT copiedForDrill(input);
+    });
     connect(m_worker, &WatchWorker::copyFailed, this, [this](const QString& error, quint64 generation) {
         if (generation == m_generation)
             Q_EMIT copyFailed(error);

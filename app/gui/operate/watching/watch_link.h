@@ -6,7 +6,7 @@
 
 #include "gui/session/lab_access.h"
 #include "observe/watch/watch_loop.h"
-#include "rootcause/drill_input.h"
+#include "verdict/drill_input.h"
 
 #include <QThread>
 
@@ -42,7 +42,7 @@ Q_SIGNALS:
     void eventsArrived(const halab::lab::EventBatch& events);
     void logFailed(const QString& error);
     void copied(const QString& folder);
-    void copiedForDrill(const halab::rootcause::DrillInput& input);
+    void copiedForDrill(const halab::verdict::DrillInput& input);
     void copyFailed(const QString& error);
 
 private:

@@ -55,7 +55,7 @@ WatchPage::WatchPage(QWidget* parent)
         m_summary->setCopying(true);
         m_link.copyCluster(true);
     });
-    connect(&m_link, &WatchLink::copiedForDrill, this, [this](const rootcause::DrillInput& input) {
+    connect(&m_link, &WatchLink::copiedForDrill, this, [this](const verdict::DrillInput& input) {
         m_summary->setCopying(false);
         Q_EMIT drillRequested(m_header->title()->text(), input);
     });

@@ -38,7 +38,7 @@ Q_SIGNALS:
     void themeToggleRequested();
     /// Emitted when the user asks for an explanation of the notifications in the log files `logs`.
     void storyRequested(const QStringList& logs);
-    void drillRequested(const QString& title, const halab::rootcause::DrillInput& input);
+    void drillRequested(const QString& title, const halab::verdict::DrillInput& input);
     /// Emitted when the watched cluster has been copied into the lab in `folder`, where the user can rehearse failures.
     void clusterCopied(const QString& folder);
 

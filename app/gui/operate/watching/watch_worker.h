@@ -7,7 +7,7 @@
 #include "host/world.h"
 #include "observe/observer.h"
 #include "observe/watch/watch_loop.h"
-#include "rootcause/drill_input.h"
+#include "verdict/drill_input.h"
 
 #include <QObject>
 #include <QTimer>
@@ -39,7 +39,7 @@ Q_SIGNALS:
     void eventsReady(const halab::lab::EventBatch& events, quint64 generation);
     void logFailed(const QString& error, quint64 generation);
     void copied(const QString& folder, quint64 generation);
-    void copiedForDrill(const halab::rootcause::DrillInput& input, quint64 generation);
+    void copiedForDrill(const halab::verdict::DrillInput& input, quint64 generation);
     void copyFailed(const QString& error, quint64 generation);
 
 private:

@@ -1,14 +1,14 @@
 #include "gui/shell/clusters/cluster_capture.h"
 
-#include "convert/imported_cluster.h"
+#include "common/drafts/cluster_record.h"
 #include "gui/inspector/configuration/configuration_page.h"
 #include "gui/inspector/panel/inspector_panel.h"
 #include "gui/kit/widgets/text/display_text.h"
 #include "gui/operate/cluster/cluster_panel.h"
 #include "gui/session/lab_controller.h"
 #include "gui/shell/clusters/cluster_tools.h"
+#include "gui/shell/clusters/side_panel.h"
 #include "gui/shell/lab_page.h"
-#include "host/world.h"
 
 #include <QCborArray>
 
@@ -16,9 +16,8 @@ namespace halab::app {
 
 namespace {
 
-// A missing field, as in a record of another version, reads as empty.
-constexpr QLatin1String labFilesField{"files"}, titleField{"title"}, aboutField{"about"}, notesField{"notes"},
-    sourceField{"source"}, isCopyField{"isCopy"};
+/// The fields that only the window writes.
+constexpr QLatin1String aboutField{"about"}, notesField{"notes"}, sourceField{"source"}, formsField{"forms"};
 
 } // namespace
 
@@ -28,7 +27,6 @@ ClusterCapture::ClusterCapture(LabController& controller, LabPage& page)
 {
 }
 
-/// Stores each file as it was before the user typed in it, because an invalid edit would keep the lab from starting.
 void ClusterCapture::fetch()
 {
     const auto snapshot = m_controller.snapshot();
@@ -40,15 +38,8 @@ void ClusterCapture::fetch()
         m_controller.settings(
             name, this, [=](const lab::NodeSettings& settings) { state->nodes.insert(name, settings); });
     }
-    m_controller.fetchLabFiles(this, [this, state](const Files& files) {
-        Files originalTexts;
-        for (const auto& node : std::as_const(state->nodes))
-            for (const auto& file : node.files)
-                originalTexts.emplace(file.text, file.given);
-        for (const auto& [path, text] : files)
-            state->files[path] = originalTexts.contains(text) ? originalTexts.at(text) : text;
-        state->files =
-            convert::labFilesToSave(makeMachineHost()->host().disk(), m_controller.options().labFolder, state->files);
+    m_controller.fetchLabFiles(this, [this, state](const cluster_record::Files& files) {
+        state->files = cluster_record::captureFiles(m_controller.options().labFolder, files, state->nodes);
         m_state = *state;
         Q_EMIT fetched();
     });
@@ -64,37 +55,31 @@ std::optional<QCborMap> ClusterCapture::record() const
     if (!m_state)
         return std::nullopt;
     const auto& start = m_page.cluster()->panel()->start();
-    QCborMap files;
-    for (const auto& [path, text] : m_state->files)
-        files.insert(QString::fromStdString(path), QByteArray::fromStdString(text));
     QCborArray notes;
     for (const auto& note : start.lab.notes)
         notes << QString::fromStdString(note.text);
     const bool isFromUserFiles = start.files && !start.files->isLab();
-    return QCborMap{{labFilesField, files}, {titleField, start.title}, {aboutField, start.summary}, {notesField, notes},
-        {sourceField, isFromUserFiles ? start.files->toCbor() : QCborMap()}, {isCopyField, start.isCopy},
-        {isUnsavedField, m_page.cluster()->hasUnsavedWork()},
-        {editsField, m_page.inspector()->configurationPage()->saveEdits(m_state->nodes)}};
+    return QCborMap{{cluster_record::filesField, m_state->files}, {cluster_record::titleField, start.title},
+        {aboutField, start.summary}, {notesField, notes},
+        {sourceField, isFromUserFiles ? start.files->toCbor() : QCborMap()},
+        {formsField, m_page.cluster()->sidePanel()->saveState()}, {cluster_record::isCopyField, start.isCopy},
+        {cluster_record::isUnsavedField, m_page.cluster()->hasUnsavedWork()},
+        {cluster_record::editsField, m_page.inspector()->configurationPage()->saveEdits(m_state->nodes)}};
 }
 
 std::optional<ClusterStart> ClusterCapture::clusterOf(const QCborMap& record)
 {
     ClusterStart start;
-    const auto files = record.value(labFilesField).toMap();
-    for (const auto& path : files.keys()) {
-        if (path.toString().split(u'/').contains(u".."))
-            return std::nullopt;
-        start.restoredFiles[path.toString().toStdString()] = files.value(path).toByteArray().toStdString();
-    }
+    start.restoredFiles = cluster_record::filesOf(record);
     if (start.restoredFiles.empty())
         return std::nullopt;
     start.lab.files = start.restoredFiles;
     for (const QCborValue note : record.value(notesField).toArray())
         start.lab.notes.emplace_back(note.toString().toStdString());
-    start.title = record.value(titleField).toString();
+    start.title = record.value(cluster_record::titleField).toString();
     start.summary = record.value(aboutField).toString();
-    start.isCopy = record.value(isCopyField).toBool();
-    start.isUnsaved = record.value(isUnsavedField).toBool();
+    start.isCopy = record.value(cluster_record::isCopyField).toBool();
+    start.isUnsaved = record.value(cluster_record::isUnsavedField).toBool();
     if (auto source = OwnFiles::fromCbor(record.value(sourceField).toMap())) {
         start.files = std::make_shared<OwnFiles>(std::move(*source));
         // Repairs are computed against the user's original files, regardless of other changes.
@@ -106,7 +91,9 @@ std::optional<ClusterStart> ClusterCapture::clusterOf(const QCborMap& record)
 void ClusterCapture::restoreEdits(
     LabPage& page, const QCborMap& record, const std::function<void(const QStringList&)>& done)
 {
-    const auto describe = [done](const ConfigurationPage::RestoreResult& restored) {
+    const auto describe = [done, panel = page.cluster()->sidePanel(), forms = record.value(formsField).toMap()](
+                              const ConfigurationPage::RestoreResult& restored) {
+        panel->restoreState(forms);
         QStringList sentences;
         const auto names = [](const QStringList& nodes) { return sanitizeLine(nodes.join(QStringLiteral(", "))); };
         if (!restored.loaded.isEmpty())
@@ -116,7 +103,7 @@ void ClusterCapture::restoreEdits(
                              .arg(names(restored.pending));
         done(sentences);
     };
-    page.inspector()->configurationPage()->restoreEdits(record.value(editsField).toMap(), describe);
+    page.inspector()->configurationPage()->restoreEdits(record.value(cluster_record::editsField).toMap(), describe);
 }
 
 } // namespace halab::app

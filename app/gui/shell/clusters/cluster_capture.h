@@ -38,15 +38,12 @@ public:
     static void restoreEdits(
         LabPage& page, const QCborMap& record, const std::function<void(const QStringList&)>& done);
 
-    static constexpr QLatin1String editsField{"edits"}, isUnsavedField{"isUnsaved"};
-
 Q_SIGNALS:
     void fetched();
 
 private:
-    using Files = std::map<std::string, std::string>;
     struct State {
-        Files files; ///< As Save would write them, but without what the user has typed.
+        QCborMap files; ///< See cluster_record::captureFiles().
         QMap<QString, lab::NodeSettings> nodes;
     };
 

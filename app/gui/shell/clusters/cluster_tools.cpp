@@ -1,6 +1,7 @@
 #include "gui/shell/clusters/cluster_tools.h"
 
 #include "cluster/design/workshop.h"
+#include "common/labs/cluster_folder.h"
 #include "gui/inspector/configuration/configuration_page.h"
 #include "gui/inspector/panel/inspector_panel.h"
 #include "gui/kit/widgets/tab_strip.h"
@@ -14,11 +15,11 @@
 #include "gui/shell/clusters/cluster_editing.h"
 #include "gui/shell/clusters/design_bars.h"
 #include "gui/shell/clusters/file_patching.h"
-#include "gui/shell/clusters/own_clusters.h"
 #include "gui/shell/clusters/side_panel.h"
 #include "gui/views/topology/topology_view.h"
 #include "gui/workspace/panes/bottom_pane.h"
 #include "gui/workspace/panes/lab_panes.h"
+#include "gui/workspace/panes/rewind_controller.h"
 #include "gui/workspace/panes/run_panes.h"
 
 #include <QShortcut>
@@ -34,7 +35,8 @@ ClusterTools::ClusterTools(LabController& controller, RunPanes& panes, QWidget* 
     , m_controller(controller)
     , m_panes(panes)
     , m_panel(new ClusterPanel(controller, left))
-    , m_firePanel(new FirePanel(controller, panes.bottomPane()))
+    , m_firePanel(
+          new FirePanel(controller, panes.rewind()->stateHistory().alerting().notifications(), panes.bottomPane()))
     , m_editing(new ClusterEditing(controller, panes, this))
     , m_sidePanel(new SidePanel(panes, *m_editing, m_panel, left))
     , m_palette(new DesignPalette(panes.canvas()->parentWidget()))
@@ -138,8 +140,7 @@ void ClusterTools::begin(const ClusterStart& cluster)
     m_panel->setCluster(cluster);
     m_savedFolder = cluster.savedFolder;
     // A restored draft is older than what the folder now has.
-    m_savedDigests =
-        cluster.isUnsaved ? OwnClusters::recallDigests(m_savedFolder) : OwnClusters::recordDigests(m_savedFolder);
+    m_savedDigests = cluster.isUnsaved ? cluster.savedDigests : digestClusterFolder(m_savedFolder.toStdString());
     m_isChanged = m_isUnsaved = cluster.isUnsaved;
     if (cluster.initialAlertLabels.empty())
         return;
@@ -199,7 +200,7 @@ void ClusterTools::markSaved(const QString& folder)
 {
     m_isUnsaved = false;
     m_savedFolder = folder;
-    m_savedDigests = OwnClusters::recordDigests(folder);
+    m_savedDigests = digestClusterFolder(folder.toStdString());
     Q_EMIT unsavedWorkResolved();
 }
 

@@ -22,7 +22,7 @@ struct PreparedPatch {
 
 Result<PreparedPatch> preparePatch(const OriginalFiles& originals, pairing::DesignPatch design)
 {
-    auto patch = makeFilePatch(originals, design.files);
+    auto patch = makePairPatch(originals, design.files, design.pair);
     HALAB_TRY(patch);
     return PreparedPatch{std::move(*patch), std::move(design)};
 }

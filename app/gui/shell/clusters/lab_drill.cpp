@@ -1,5 +1,6 @@
 #include "gui/shell/clusters/lab_drill.h"
 
+#include "common/labs/temporary_lab_folder.h"
 #include "drill/failure_effects.h"
 #include "gui/kit/widgets/message.h"
 #include "gui/kit/widgets/text/display_text.h"
@@ -15,13 +16,12 @@
 #include "gui/shell/clusters/live_verdict.h"
 #include "gui/shell/lab_page.h"
 #include "gui/shell/opening/run_files.h"
-#include "gui/shell/opening/temporary_lab_folder.h"
 #include "gui/shell/window_pages.h"
 #include "gui/views/topology/topology_view.h"
 #include "gui/workspace/recordings/recording_page.h"
 #include "host/world.h"
 #include "lab/runner/drill_action_runner.h"
-#include "rootcause/deployment_drill.h"
+#include "verdict/deployment_drill.h"
 
 #include <algorithm>
 #include <utility>
@@ -51,7 +51,7 @@ void LabDrill::watchTrial(int step, int trial)
 }
 
 void LabDrill::watch(const std::function<lab::RecordingSteps()>& begin, const drill::DrillFinding& finding,
-    const std::optional<rootcause::RootCause>& cause)
+    const std::optional<verdict::RootCause>& cause)
 {
     delete std::exchange(m_trialRecorder, new AsyncDrillRunner(this));
     connect(m_trialRecorder, &AsyncDrillRunner::recordingFailed, &m_controller, &LabController::refused);
@@ -121,11 +121,11 @@ void LabDrill::fetchInput(const std::function<void(DrillInputMaker)>& done)
     const auto& start = tools->panel()->start();
     // so that findings refer to lines in the user's files
     if (tools->isCluster() && start.files && !start.files->isLab() && !tools->isChanged())
-        return done([source = start.files->input()] { return rootcause::makeDrillInput(source); });
+        return done([source = start.files->input()] { return verdict::makeDrillInput(source); });
     const auto notes = tools->isCluster() ? convert::textsOf(start.lab.notes) : std::vector<std::string>();
     m_controller.fetchLabFiles(this, [notes, done](const std::map<std::string, std::string>& files) {
         done([notes, files] {
-            auto input = rootcause::loadLabDrillInput(files);
+            auto input = verdict::loadLabDrillInput(files);
             if (input)
                 input->cluster.notes.insert(input->cluster.notes.end(), notes.begin(), notes.end());
             return input;
@@ -133,10 +133,10 @@ void LabDrill::fetchInput(const std::function<void(DrillInputMaker)>& done)
     });
 }
 
-void LabDrill::showCopy(const QString& title, const rootcause::DrillInput& input) { open(title, input, false); }
+void LabDrill::showCopy(const QString& title, const verdict::DrillInput& input) { open(title, input, false); }
 
 void LabDrill::open(
-    const QString& title, Result<rootcause::DrillInput> input, bool canApplyFixes, const DrillUpdate* known)
+    const QString& title, Result<verdict::DrillInput> input, bool canApplyFixes, const DrillUpdate* known)
 {
     if (!input)
         return showMessageBox(
@@ -168,12 +168,12 @@ bool LabDrill::applyFix(const drill::DrillCluster& before, const drill::DrillClu
 }
 
 void LabDrill::openFindingRecording(
-    const QByteArray& recording, const drill::DrillFinding& finding, const std::optional<rootcause::RootCause>& cause)
+    const QByteArray& recording, const drill::DrillFinding& finding, const std::optional<verdict::RootCause>& cause)
 {
     auto folder = TemporaryLabFolder::make();
     const auto path = folder ? (*folder)->path() + QStringLiteral("/finding.halab") : QString();
     const auto written = folder ? makeMachineHost()->host().disk().replace(path.toStdString(), recording.toStdString())
-                                : Status(tl::unexpected(folder.error()));
+                                : Status(std::unexpected(folder.error()));
     if (!written)
         return showMessageBox(m_pages.window(), sanitizeText(written.error().toString()));
     m_folder = std::move(*folder);

@@ -3,8 +3,8 @@
 #include "drill/report.h"
 #include "gui/operate/verdict/async_drill_runner.h"
 #include "lab/live/drill_recording.h"
-#include "rootcause/deployment_drill.h"
-#include "rootcause/drill_input.h"
+#include "verdict/deployment_drill.h"
+#include "verdict/drill_input.h"
 
 #include <QObject>
 
@@ -31,7 +31,7 @@ public:
     /// Opens the drill page with the finished drill of the side panel.
     void showResult(const DrillUpdate& result);
     /// Opens the drill for a copy of a live cluster.
-    void showCopy(const QString& title, const rootcause::DrillInput& input);
+    void showCopy(const QString& title, const verdict::DrillInput& input);
     DrillPage* page(); ///< Returns the drill page, creating it on first use.
     /// Returns true if the drill page, or the recording of one of its findings, is on screen.
     bool isShown() const;
@@ -45,16 +45,16 @@ public:
     bool applyFix(const drill::DrillCluster& before, const drill::DrillCluster& after);
     /// Records the run of `finding` that `begin` starts, and opens the recording if the lab is still shown.
     void watch(const std::function<lab::RecordingSteps()>& begin, const drill::DrillFinding& finding,
-        const std::optional<rootcause::RootCause>& cause);
+        const std::optional<verdict::RootCause>& cause);
 
 Q_SIGNALS:
     void linkRequested(); ///< The user wants a link to the selected finding.
 
 private:
-    void open(const QString& title, Result<rootcause::DrillInput> input, bool canApplyFixes,
+    void open(const QString& title, Result<verdict::DrillInput> input, bool canApplyFixes,
         const DrillUpdate* known = nullptr);
     void openFindingRecording(const QByteArray& recording, const drill::DrillFinding& finding,
-        const std::optional<rootcause::RootCause>& cause);
+        const std::optional<verdict::RootCause>& cause);
 
     /// Records one trial of an exercise step's drill, and opens the recording.
     void watchTrial(int step, int trial);

@@ -43,7 +43,7 @@ PairPage* addPairPage(WindowPages& pages, LabOpener& labs, ClusterPanel* panel)
         const auto files = outdated->lock();
         if (!files || files != panel->openedFiles() || pages.currentWidget() != pages.lab())
             return;
-        outdated->reset();
+        *outdated = {};
         reopenFiles(*files, pages, labs);
     };
     // Queued, so that the navigation is complete before another one starts.

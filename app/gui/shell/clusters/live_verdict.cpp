@@ -1,6 +1,5 @@
 #include "gui/shell/clusters/live_verdict.h"
 
-#include "base/ranges.h"
 #include "drill/weak_spots.h"
 #include "gui/kit/platform/capabilities.h"
 #include "gui/kit/widgets/flow_layout.h"
@@ -60,6 +59,7 @@ LiveVerdict::LiveVerdict(LabController& controller, LabPage& page, LabDrill& dri
 {
     constexpr auto startDelay = std::chrono::milliseconds{80};
     page.cluster()->panel()->addSection(makeSection());
+    m_runner.rememberResults(); // for Undo and Redo
     m_startTimer.setSingleShot(true);
     m_startTimer.setInterval(startDelay);
     connect(&m_startTimer, &QTimer::timeout, this, &LiveVerdict::start);
@@ -128,7 +128,7 @@ void LiveVerdict::start()
 {
     m_drill.fetchInput([this, generation = m_generation](DrillInputMaker makeInput) {
         if (generation == m_generation)
-            m_runner.start(std::move(makeInput), optionsFor(rootcause::JudgeDepth::EachFailure));
+            m_runner.start(std::move(makeInput), optionsFor(verdict::JudgeDepth::EachFailure));
     });
 }
 
@@ -186,8 +186,9 @@ void LiveVerdict::showMarks()
 {
     std::vector<EditorOverlay::Mark> marks;
     for (const WeakSpot& spot : drill::findWeakSpots(m_update.result.report)) {
-        const auto problem = std::ranges::find_if(m_verdict.problems,
-            [&](const drill::VerdictProblem& known) { return containsValue(known.findingIndices, spot.findingIndex); });
+        const auto problem = std::ranges::find_if(m_verdict.problems, [&](const drill::VerdictProblem& known) {
+            return std::ranges::contains(known.findingIndices, spot.findingIndex);
+        });
         for (const WeakSpot::Place& place : spot.places)
             if (std::ranges::count(marks, place, &EditorOverlay::Mark::place) == 0)
                 marks.push_back({.place = place,
@@ -220,7 +221,7 @@ void LiveVerdict::watch(std::size_t problem)
         return;
     const std::size_t index = m_verdict.problems[problem].findingIndices.front();
     const drill::DrillFinding& finding = m_update.result.report.findings[index];
-    const rootcause::RootCause* cause = m_update.result.causeOf(index);
+    const verdict::RootCause* cause = m_update.result.causeOf(index);
     m_drill.watch([scenario = m_update.scenario, finding] { return lab::beginRecording(*scenario, finding); }, finding,
         cause != nullptr ? std::optional(*cause) : std::nullopt);
 }
@@ -234,7 +235,7 @@ void LiveVerdict::fix(std::size_t problem)
         return;
     if (const auto* edit = std::get_if<lab::DesignEdit>(&*offered))
         return m_page.cluster()->editing().request(*edit);
-    const auto after = rootcause::withRepairApplied(*input, std::get<std::vector<edit::TextEdit>>(*offered));
+    const auto after = verdict::withRepairApplied(*input, std::get<std::vector<edit::TextEdit>>(*offered));
     if (!after || !m_drill.applyFix(input->ownCluster(), after->ownCluster()))
         Q_EMIT m_page.cluster()->statusMessage(tr("A running cluster cannot get this fix. Change your files."));
 }

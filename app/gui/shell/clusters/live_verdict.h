@@ -4,7 +4,7 @@
 // marks the weak spots in the picture, and carries out the actions of the verdict's cards.
 
 #include "gui/operate/verdict/async_drill_runner.h"
-#include "rootcause/judge.h"
+#include "verdict/judge.h"
 
 #include <QObject>
 #include <QTimer>
@@ -62,7 +62,7 @@ private:
     bool m_isOpening = false; ///< A cluster is being opened, and has not sent its first snapshot.
     DrillUpdate m_update;
     drill::ClusterVerdict m_verdict;
-    std::vector<std::optional<rootcause::ProblemFix>> m_fixes; ///< For each problem of `m_verdict`.
+    std::vector<std::optional<verdict::ProblemFix>> m_fixes; ///< For each problem of `m_verdict`.
 };
 
 } // namespace halab::app

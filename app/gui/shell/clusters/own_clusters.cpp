@@ -1,7 +1,9 @@
 #include "gui/shell/clusters/own_clusters.h"
 
 #include "base/text.h"
-#include "common/output_folder.h"
+#include "common/labs/cluster_folder.h"
+#include "common/labs/temporary_lab_folder.h"
+#include "common/output/output_folder.h"
 #include "convert/cluster.h"
 #include "gui/kit/platform/capabilities.h"
 #include "gui/kit/platform/files.h"
@@ -11,19 +13,13 @@
 #include "gui/operate/cluster/own_files.h"
 #include "gui/operate/cluster/recent_clusters.h"
 #include "gui/shell/opening/lab_consent.h"
-#include "gui/shell/opening/temporary_lab_folder.h"
 #include "host/world.h"
 #include "lab/loading/loader.h"
 
 #include <QCoreApplication>
-#include <QCryptographicHash>
 #include <QDir>
 #include <QFileInfo>
-#include <QSettings>
 #include <QStandardPaths>
-
-#include <algorithm>
-#include <set>
 
 namespace halab::app {
 
@@ -41,18 +37,6 @@ void recordConsent(const QString& folder, const Disk& disk)
     for (const auto& timing : saved ? saved->timings : std::vector<std::string>())
         if (const auto exercise = lab::loadExercise(disk, folder.toStdString(), timing))
             LabConsent(*exercise).save(Reach::Lab);
-}
-
-QString digestOf(const std::string& text)
-{
-    return QString::fromLatin1(
-        QCryptographicHash::hash(QByteArrayView(text), QCryptographicHash::Sha256).toHex().left(16));
-}
-
-/// Returns the settings key for the digests of the files that HA Lab last read from or wrote to `folder`.
-QString writtenFilesKey(const QString& folder)
-{
-    return QStringLiteral("writtenFiles/") + digestOf(QDir(folder).canonicalPath().toStdString());
 }
 
 void writeCluster(const QString& folder, const OwnClusters::Files& files, QWidget* window,
@@ -80,16 +64,13 @@ void writeCluster(const QString& folder, const OwnClusters::Files& files, QWidge
             .arg(sanitizeLine(QFileInfo(folder).fileName()), sanitizeLine(folder)));
 }
 
-/// Returns the present texts of the files that saving would replace, unless their digest is among `digests`.
-OwnClusters::Files findForeignFiles(const QString& folder, const OwnClusters::Files& files, const QStringList& digests)
+/// Returns false, after telling the user, if an interrupted save in `folder` needs their attention.
+bool recoverInterruptedSave(const QString& folder, QWidget* window)
 {
-    const auto machine = makeMachineHost();
-    OwnClusters::Files out;
-    for (const auto& [path, text] : files)
-        if (auto existing = machine->host().disk().read(folder.toStdString() + '/' + path);
-            existing && *existing != text && !digests.contains(digestOf(path + *existing)))
-            out[path] = std::move(*existing);
-    return out;
+    const auto recovered = recoverInterruptedWrite(folder.toStdString());
+    if (!recovered)
+        showMessageBox(window, ClustersText::tr("Not saved: %1").arg(sanitizeText(recovered.error().toString())));
+    return recovered.has_value();
 }
 
 /// Returns false, after telling the user, if the backup cannot be written.
@@ -110,7 +91,7 @@ Result<std::string> OwnClusters::writeToTemporaryFolder(const Files& files)
 {
     auto folder = TemporaryLabFolder::make();
     HALAB_TRY(folder);
-    const auto path = (*folder)->path().toStdString();
+    auto path = (*folder)->path().toStdString();
     const auto machine = makeMachineHost();
     HALAB_TRY(convert::writeCluster(machine->host().disk(), path, {.files = files, .notes = {}}));
     m_folder = std::move(*folder);
@@ -126,37 +107,16 @@ void OwnClusters::save(const Files& files, QWidget* window, const OwnClusters::S
         [=](const QString& folder) { saveTo(folder, files, window, onSaved, isQuiet); });
 }
 
-QStringList OwnClusters::recordDigests(const QString& folder)
-{
-    if (folder.isEmpty())
-        return {};
-    const auto machine = makeMachineHost();
-    const Disk& disk = machine->host().disk();
-    std::set<std::string> paths{"lab.yaml"};
-    for (const lab::NodeSpec& node : lab::loadNodes(disk, folder.toStdString()).value_or(std::vector<lab::NodeSpec>()))
-        for (const auto& source : node.sources)
-            paths.insert(source.second);
-    QStringList out;
-    for (const std::string& path : paths)
-        if (const auto text = disk.read(folder.toStdString() + '/' + path))
-            out << digestOf(path + *text);
-    QSettings().setValue(writtenFilesKey(folder), out);
-    return out;
-}
-
-QStringList OwnClusters::recallDigests(const QString& folder)
-{
-    return QSettings().value(writtenFilesKey(folder)).toStringList();
-}
-
 void OwnClusters::saveInPlace(const QString& folder, const QStringList& digests, const Files& files, QWidget* window,
     const SavedCallback& onSaved)
 {
+    if (!recoverInterruptedSave(folder, window))
+        return;
     const auto save = [=] {
-        if (backUpForeignFiles(folder, findForeignFiles(folder, files, digests), window))
+        if (backUpForeignFiles(folder, findForeignFiles(folder.toStdString(), files, digests), window))
             writeCluster(folder, files, window, onSaved, true);
     };
-    const Files foreign = findForeignFiles(folder, files, digests);
+    const Files foreign = findForeignFiles(folder.toStdString(), files, digests);
     if (foreign.empty())
         return save();
     askConfirmation(window, ClustersText::tr("Replace what was changed elsewhere?"),
@@ -169,6 +129,8 @@ void OwnClusters::saveInPlace(const QString& folder, const QStringList& digests,
 void OwnClusters::saveTo(
     const QString& folder, const Files& files, QWidget* window, const OwnClusters::SavedCallback& onSaved, bool isQuiet)
 {
+    if (!recoverInterruptedSave(folder, window))
+        return;
     const QDir dir(folder);
     if (!dir.exists() || dir.isEmpty(QDir::AllEntries | QDir::Hidden | QDir::System | QDir::NoDotAndDotDot))
         return writeCluster(folder, files, window, onSaved, isQuiet);
@@ -179,7 +141,7 @@ void OwnClusters::saveTo(
         ClustersText::tr("%1 already contains a lab. Saving replaces its lab.yaml and its configuration files.")
             .arg(sanitizeLine(folder)),
         ClustersText::tr("Replace"), [=] {
-            if (backUpForeignFiles(folder, findForeignFiles(folder, files, {}), window))
+            if (backUpForeignFiles(folder, findForeignFiles(folder.toStdString(), files, {}), window))
                 writeCluster(folder, files, window, onSaved, isQuiet);
         });
 }

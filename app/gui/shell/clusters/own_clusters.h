@@ -44,9 +44,6 @@ public:
     /// the file, asks, and keeps a backup.
     static void saveInPlace(const QString& folder, const QStringList& digests, const Files& files, QWidget* window,
         const SavedCallback& onSaved);
-    /// Returns the digests of lab.yaml and of the nodes' files in `folder`, and stores them for recallDigests().
-    static QStringList recordDigests(const QString& folder);
-    static QStringList recallDigests(const QString& folder);
 
 private:
     std::shared_ptr<TemporaryLabFolder> m_folder;

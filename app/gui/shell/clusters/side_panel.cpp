@@ -1,6 +1,5 @@
 #include "gui/shell/clusters/side_panel.h"
 
-#include "base/ranges.h"
 #include "cluster/design/design_links.h"
 #include "common/plain_text.h"
 #include "gui/inspector/configuration/configuration_page.h"
@@ -28,12 +27,17 @@
 #include <QToolButton>
 #include <QVBoxLayout>
 
+#include <algorithm>
+
 namespace halab::app {
 
 namespace {
 
 const QString settingsTab = QStringLiteral("settings"), stateTab = QStringLiteral("state"),
               filesTab = QStringLiteral("files"), inspectorFilesPage = QStringLiteral("config");
+
+constexpr QLatin1String typedField{"typed"}, openNodeField{"node"}, openTabField{"tab"}, partKindField{"kind"},
+    partNameField{"name"};
 
 QVBoxLayout* makeTightColumn(QWidget* parent)
 {
@@ -192,12 +196,40 @@ void SidePanel::showPart(const lab::DesignPart& part)
     m_form->focusFirstField();
 }
 
+QCborMap SidePanel::saveState() const
+{
+    QCborMap state{{typedField, m_form->saveDrafts()}};
+    if (m_pages->currentIndex() == 0)
+        return state;
+    state.insert(openNodeField, m_panes.inspector()->node());
+    state.insert(openTabField, m_tabs->current());
+    if (!m_parts.empty()) {
+        state.insert(partKindField, int(m_form->part().kind));
+        state.insert(partNameField, QString::fromStdString(m_form->part().name));
+    }
+    return state;
+}
+
+void SidePanel::restoreState(const QCborMap& state)
+{
+    m_form->restoreDrafts(state.value(typedField).toArray());
+    const lab::DesignPart part{.kind = lab::PartKind(state.value(partKindField).toInteger()),
+        .name = state.value(partNameField).toString().toStdString()};
+    if (const auto node = state.value(openNodeField).toString(); !node.isEmpty()) {
+        m_form->setPart(part); // the node may stand for several
+        m_panes.selectNode(node);
+        m_tabs->setCurrent(state.value(openTabField).toString());
+    } else if (state.contains(partKindField)) {
+        showPart(part);
+    }
+}
+
 void SidePanel::resolveForms(const std::function<void()>& then)
 {
     const auto parts = m_form->listUnappliedParts();
     if (parts.empty())
         return then();
-    const bool isOpen = m_form->isVisible() && containsValue(parts, m_form->part());
+    const bool isOpen = m_form->isVisible() && std::ranges::contains(parts, m_form->part());
     if (!isOpen)
         showPart(parts.front());
     const lab::DesignPart part = m_form->part();
@@ -269,7 +301,8 @@ void SidePanel::refresh()
         m_parts = lab::findPartsOfNode(state.nodes, node);
     else
         std::erase_if(m_parts, [&](const lab::DesignPart& part) {
-            return !part.name.empty() && !containsValue(lab::listDesignParts(state.design, part.kind), part.name);
+            return !part.name.empty() &&
+                !std::ranges::contains(lab::listDesignParts(state.design, part.kind), part.name);
         });
     if (node.empty() && hadPart && m_parts.empty())
         return m_pages->setCurrentIndex(0);

@@ -5,6 +5,7 @@
 
 #include "cluster/design/forms/design_form.h"
 
+#include <QCborMap>
 #include <QFrame>
 
 #include <functional>
@@ -35,6 +36,9 @@ public:
     /// Calls `then` once no form has input that is not applied. Applies the open form if that takes no alert from
     /// anybody, and otherwise shows each form and asks.
     void resolveForms(const std::function<void()>& then);
+    /// Returns which node or part is open, and what was typed into the forms, for restoreState().
+    QCborMap saveState() const;
+    void restoreState(const QCborMap& state);
     SettingsForm& form() const { return *m_form; }
     TabStrip& tabs() const { return *m_tabs; }
 

@@ -1,14 +1,26 @@
 #include "gui/shell/history/navigation.h"
 
 #include "common/language.h"
+#include "gui/operate/cluster/cluster_panel.h"
+#include "gui/operate/drill/drill_page.h"
+#include "gui/operate/export/export_page.h"
+#include "gui/operate/pair/pair_page.h"
 #include "gui/session/lab_controller.h"
+#include "gui/shell/clusters/cluster_tools.h"
+#include "gui/shell/clusters/lab_drill.h"
+#include "gui/shell/clusters/lab_export.h"
+#include "gui/shell/explainer.h"
 #include "gui/shell/history/tab_session_store.h"
 #include "gui/shell/home_page.h"
+#include "gui/shell/lab_page.h"
 #include "gui/shell/main_window.h"
 #include "gui/shell/notice_bar.h"
 #include "gui/shell/opening/lab_opener.h"
 #include "gui/shell/opening/link_controller.h"
+#include "gui/shell/opening/run_files.h"
 #include "gui/shell/window_pages.h"
+#include "gui/views/story/story_page.h"
+#include "gui/workspace/recordings/recording_page.h"
 
 #include <QApplication>
 #include <QBoxLayout>
@@ -29,7 +41,7 @@ QString serializeTrail(const QList<PageLocation>& trail)
 {
     QJsonArray locations;
     for (const auto& location : trail)
-        locations << QJsonArray{location.lab, location.page, location.link};
+        locations << QJsonArray{location.lab, location.page, location.link, location.overlayClass};
     return QString::fromUtf8(QJsonDocument(locations).toJson(QJsonDocument::Compact));
 }
 
@@ -37,8 +49,10 @@ QList<PageLocation> parseTrail(const QString& json)
 {
     QList<PageLocation> trail;
     for (const QJsonValue location : QJsonDocument::fromJson(json.toUtf8()).array())
-        trail << PageLocation{
-            .lab = location[0].toString(), .page = location[1].toString(), .link = location[2].toString()};
+        trail << PageLocation{.lab = location[0].toString(),
+            .page = location[1].toString(),
+            .link = location[2].toString(),
+            .overlayClass = location[3].toString()};
     return trail;
 }
 
@@ -76,6 +90,13 @@ Navigation::Navigation(MainWindow& window, std::unique_ptr<AddressBar> bar, Link
     window.labOpener().setSessionStore(m_sessionStore);
     connect(m_sessionStore, &TabSessionStore::noticePosted, m_notices, &NoticeBar::addNotice);
     connect(m_sessionStore, &TabSessionStore::noticeOutdated, m_notices, &NoticeBar::clear);
+    connect(m_sessionStore, &TabSessionStore::restored, this, [this] {
+        if (const auto overlay = std::exchange(m_reloadedOverlay, std::nullopt);
+            overlay && !reopenOverlay(overlay->overlayClass))
+            syncHistory();
+    });
+    connect(&window.runFiles(), &RunFiles::fileOpened, this, [this](const auto& path) { m_recording.store({path}); });
+    connect(&window.explainer(), &Explainer::logsRead, this, [this](const auto& paths) { m_logs.store(paths); });
     connect(&window.pages(), &WindowPages::navigated, this, &Navigation::onPageChanged);
     connect(&window.links(), &LinkController::openingChanged, this, [this](bool isOpening) {
         m_isLinkOpening = isOpening;
@@ -113,11 +134,19 @@ void Navigation::openInitialUrl()
     if (!m_urlParameters.timing.isEmpty())
         m_window.homePage()->selectTiming(m_urlParameters.timing);
     onPageChanged();
+    const auto front = m_trail.back();
     open(requested);
+    if (front.page != PageLocation::overlay || !requested.link.isEmpty())
+        return;
+    if (m_window.isInLab())
+        m_reloadedOverlay = front;
+    else
+        reopenOverlay(front.overlayClass);
 }
 
 void Navigation::onHistoryEntryChanged()
 {
+    m_reloadedOverlay.reset();
     const auto current = m_bar->current();
     const auto before = std::exchange(m_trail, parseTrail(current.state));
     if (m_trail.isEmpty()) { // the user entered a fragment; the same fragment again creates no new entry
@@ -150,7 +179,9 @@ void Navigation::open(const PageLocation& location)
     if (!location.link.isEmpty())
         return m_openLink(location.link);
     if (location.page == PageLocation::overlay)
-        return m_notices->addNotice(tr("Forward cannot open this page again. Open it as you did before."));
+        return void(reopenOverlay(location.overlayClass));
+    if (location.page == PageLocation::board)
+        return labs.showIncidentBoard(location.lab);
     if (location == PageLocation())
         return labs.showStartPage();
     if (location.page == PageLocation::clusters)
@@ -163,10 +194,34 @@ void Navigation::open(const PageLocation& location)
         tr("This address names a cluster or a lab that this tab does not have. Open its files again."));
 }
 
+bool Navigation::reopenOverlay(const QString& className)
+{
+    const auto is = [&](const QMetaObject& page) { return className == QLatin1String(page.className()); };
+    const bool isInLab = m_window.isInLab();
+    const auto recordings = is(RecordingPage::staticMetaObject) ? m_recording.restore() : QStringList();
+    const auto logs = is(StoryPage::staticMetaObject) ? m_logs.restore() : QStringList();
+    if (!recordings.isEmpty()) {
+        m_window.runFiles().open(recordings.front());
+    } else if (!logs.isEmpty()) {
+        m_window.explainer().openLogs(logs);
+    } else if (isInLab && is(ExportPage::staticMetaObject)) {
+        m_window.labExport().show();
+    } else if (isInLab && is(DrillPage::staticMetaObject)) {
+        m_window.drill().show();
+    } else if (isInLab && is(PairPage::staticMetaObject)) {
+        Q_EMIT m_window.labPage()->cluster()->panel()->pairRequested();
+    } else {
+        m_notices->addNotice(tr("This tab cannot open that page again by itself. Open it as you did before."));
+        return false;
+    }
+    return true;
+}
+
 /// Replaces the previous page's notices and schedules an update of the browser history. Warnings about URL parameters
 /// stay until the user interacts. Otherwise a link that finishes opening would remove them by changing the page.
 void Navigation::onPageChanged()
 {
+    m_reloadedOverlay.reset();
     m_notices->clear();
     for (const auto& warning : m_urlParameters.warnings.mid(0, urlWarningsShownMax))
         m_notices->addNotice(warning);
@@ -181,7 +236,7 @@ void Navigation::onPageChanged()
 
 void Navigation::syncHistory()
 {
-    if (m_expectedTrailSize > 0 || m_isLinkOpening)
+    if (m_expectedTrailSize > 0 || m_isLinkOpening || m_reloadedOverlay)
         return;
     const auto windowTrail = m_window.pages().trail();
     const auto commonCount = std::ranges::mismatch(m_trail, windowTrail).in1 - m_trail.begin();

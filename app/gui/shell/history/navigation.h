@@ -7,6 +7,7 @@
 // navigate, and the history is then adjusted to wherever it ended up.
 
 #include "gui/kit/platform/address.h"
+#include "gui/shell/history/opened_files.h"
 #include "gui/shell/history/page_location.h"
 #include "gui/shell/history/url_parameters.h"
 
@@ -14,6 +15,7 @@
 
 #include <functional>
 #include <memory>
+#include <optional>
 
 namespace halab::app {
 
@@ -38,6 +40,8 @@ private:
     void openInitialUrl();
     void onHistoryEntryChanged();
     void open(const PageLocation& location);
+    /// Opens the overlay page of this class over the current page. Returns false if only the user can open it.
+    bool reopenOverlay(const QString& className);
     void onPageChanged();
     /// Adjusts the browser history to match the window's current trail of pages.
     void syncHistory();
@@ -51,12 +55,15 @@ private:
     LinkOpener m_openLink;
     TabSessionStore* m_sessionStore;
     NoticeBar* m_notices;
+    OpenedFiles m_recording{QStringLiteral("recording")}, m_logs{QStringLiteral("logs")};
     UrlParameters m_urlParameters;
     QList<PageLocation> m_trail; ///< The locations in the browser history up to its current entry. Never empty.
     /// Size of m_trail once the pending moveInHistory() completes; 0 if none is pending.
     qsizetype m_expectedTrailSize = 0;
     /// True while a share link is being opened. The browser's URL is not updated during that time.
     bool m_isLinkOpening = false;
+    /// The overlay that a reload has closed, until the lab beneath it is restored. The history waits for it, too.
+    std::optional<PageLocation> m_reloadedOverlay;
 };
 
 /// Returns a UrlParameterChoices that lists the supported languages. Its other members keep their defaults.

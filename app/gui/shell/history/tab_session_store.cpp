@@ -1,16 +1,17 @@
 #include "gui/shell/history/tab_session_store.h"
 
+#include "common/drafts/cluster_record.h"
+#include "common/labs/temporary_lab_folder.h"
 #include "common/progress/saved_runs.h"
 #include "gui/inspector/configuration/configuration_page.h"
 #include "gui/inspector/panel/inspector_panel.h"
-#include "gui/kit/platform/tab_storage.h"
 #include "gui/kit/widgets/text/display_text.h"
 #include "gui/operate/cluster/cluster_start.h"
 #include "gui/session/lab_controller.h"
 #include "gui/shell/clusters/cluster_tools.h"
+#include "gui/shell/history/tab_record.h"
 #include "gui/shell/lab_page.h"
 #include "gui/shell/opening/lab_opener.h"
-#include "gui/shell/opening/temporary_lab_folder.h"
 #include "gui/shell/window_pages.h"
 #include "gui/workspace/runs/branch_controller.h"
 #include "host/world.h"
@@ -32,21 +33,12 @@ constexpr int autosaveIntervalMs = 2000;
 // Field names of the stored records. A missing field, as in a record of another version, reads as empty.
 constexpr QLatin1String runField{"run"}, privateRunField{"privateRun"},
     isFinishedField{"isFinished"}; // exercise record
+// The journal of a finished exercise, the position of its result, and the release that can replay it.
+constexpr QLatin1String journalField{"journal"}, resultTimeField{"resultAt"}, releaseField{"release"};
 constexpr QLatin1String idField{"id"}, filesField{"files"}; // record of the dropped lab
-constexpr QLatin1String editsField = ClusterCapture::editsField, isUnsavedField = ClusterCapture::isUnsavedField;
+constexpr QLatin1String editsField = cluster_record::editsField, isUnsavedField = cluster_record::isUnsavedField;
 
 QString labStorageKey(const QString& labId) { return QStringLiteral("lab/") + labId; }
-
-QCborMap readTabRecord(const QString& key)
-{
-    const auto text = readTabStorage(key).toLatin1();
-    return text.isEmpty() ? QCborMap() : QCborValue::fromCbor(qUncompress(QByteArray::fromBase64(text))).toMap();
-}
-
-bool writeTabRecord(const QString& key, const QCborMap& record)
-{
-    return writeTabStorage(key, QString::fromLatin1(qCompress(record.toCborValue().toCbor()).toBase64()));
-}
 
 QString serializeRun(const lab::SavedRun& saved) { return QString::fromStdString(toJson(saved)); }
 
@@ -62,8 +54,13 @@ LabOpener::OpenOptions resumeOptionsFor(const QString& labId, const QString& tim
 {
     const auto record = readTabRecord(labStorageKey(labId));
     auto saved = savedRunIn(record);
-    if (saved.steps.empty() && record.value(editsField).toMap().isEmpty())
-        saved = SavedRuns::load(labId).value_or(timing.isEmpty() ? saved : lab::SavedRun{});
+    const auto shared = SavedRuns::load(labId);
+    const bool isEmpty = saved.steps.empty() && record.value(editsField).toMap().isEmpty();
+    // Edits alone may belong to another incident, which has another seed.
+    if (isEmpty && shared && (!shared->steps.empty() || saved.seed == 0 || shared->seed == saved.seed))
+        saved = *shared;
+    else if (isEmpty && !timing.isEmpty() && timing.toStdString() != saved.timing)
+        saved = {};
     return {.timing = saved.timing.empty() ? timing : QString::fromStdString(saved.timing), .resume = saved};
 }
 
@@ -92,6 +89,8 @@ TabSessionStore::TabSessionStore(LabController& controller, WindowPages& pages, 
             m_noticeStep.reset();
             Q_EMIT noticeOutdated();
         }
+        if (!std::exchange(m_wasFinished, guide.finished) && guide.finished && m_restoreState == RestoreState::None)
+            storeFinishedRun();
         if (m_restoreState == RestoreState::Pending && (guide.isCluster || (guide.ready && !guide.isCatchingUp())))
             restoreEdits(guide);
     });
@@ -111,6 +110,7 @@ void TabSessionStore::begin(const QString& labId, const PageLocation& location, 
     const bool isReopened = std::exchange(m_reopeningKey, {}) == m_key;
     m_cluster.clear();
     m_runCount = 0;
+    m_wasFinished = false;
     m_noticeStep.reset();
     m_restoreState = RestoreState::None;
     if (!location.link.isEmpty())
@@ -131,6 +131,33 @@ void TabSessionStore::begin(const QString& labId, const PageLocation& location, 
     fresh.timing = options.timing;
     m_record = resumes ? storedRecord : QCborMap{{runField, serializeRun(fresh)}};
     m_isStored = writeTabRecord(m_key, m_record);
+}
+
+void TabSessionStore::storeFinishedRun()
+{
+    if (m_key.isEmpty() || !m_controller.isSimulated())
+        return;
+    m_controller.fetchJournal(
+        this, [this, key = m_key](const lab::journal::Journal& journal, const lab::journal::JournalPosition& now) {
+            if (key != m_key || !m_wasFinished)
+                return;
+            auto record = m_record;
+            record.remove(editsField); // the journal has those that count
+            record.insert(journalField, QString::fromStdString(lab::journal::toJson(journal)));
+            record.insert(resultTimeField, qint64(now.at.count()));
+            record.insert(releaseField, QStringLiteral(HALAB_VERSION));
+            store(record);
+        });
+}
+
+void TabSessionStore::replayFinishedRun()
+{
+    const auto journal = lab::journal::parseJournal(m_record.value(journalField).toString().toStdString());
+    if (m_key.isEmpty() || !journal || m_record.value(releaseField) != QStringLiteral(HALAB_VERSION))
+        return;
+    const Duration resultAt{m_record.value(resultTimeField).toInteger()};
+    m_controller.openReplay(*journal, lab::journal::JournalPosition::endOf(resultAt), {});
+    m_controller.setPaused(false);
 }
 
 void TabSessionStore::beginUnstored()
@@ -159,12 +186,13 @@ bool TabSessionStore::save()
         const auto record = m_cluster.record();
         return record && store(*record);
     }
-    const auto& runs = page->branching()->runs();
-    if (runs.at(runs.current()).isPlayback || page->isPresented()) // played by the lab, not by the student
+    if (page->branching()->continuesRecording() || page->isPresented()) // played by the lab, not by the student
         return store(m_record) && !m_labs.hasUnsavedWork();
     auto record = m_record; // a finished exercise retains its last step
     const auto& guide = snapshot->guide;
     record.insert(isFinishedField, guide.finished);
+    if (!guide.finished)
+        record.remove(journalField);
     if (guide.ready && !guide.finished) {
         auto run = lab::captureSavedRun(guide, snapshot->timing, snapshot->seed);
         run.openEdits.clear(); // the editor restores them, together with text that has not been applied
@@ -260,10 +288,11 @@ void TabSessionStore::restoreEdits(const lab::GuideView& guide)
     m_restoreState = RestoreState::InProgress;
     m_noticeStep = guide.currentStep;
     ClusterCapture::restoreEdits(
-        *m_pages.lab(), m_record, [this, lostState = describeLostState(guide)](const QStringList& restored) {
+        *m_pages.lab(), m_record, [this, lostState = describeLostState(guide)](const QStringList& kept) {
             m_restoreState = RestoreState::None;
-            if (const auto sentences = lostState + restored; !sentences.isEmpty())
+            if (const auto sentences = lostState + kept; !sentences.isEmpty())
                 Q_EMIT noticePosted(sentences.join(u' '));
+            Q_EMIT restored();
         });
 }
 
@@ -271,6 +300,8 @@ QStringList TabSessionStore::describeLostState(const lab::GuideView& guide) cons
 {
     if (guide.isCluster)
         return {tr("Your cluster is back. Its nodes have started again, without your alerts, silences and faults.")};
+    if (guide.finished)
+        return {};
     QStringList sentences;
     const int finished = int(m_controller.options().resume.steps.size());
     if (guide.currentStep < finished)
@@ -281,7 +312,7 @@ QStringList TabSessionStore::describeLostState(const lab::GuideView& guide) cons
                          .arg(finished + 1);
     else if (!m_record.value(editsField).toMap().isEmpty())
         sentences << tr("The first step begins again.");
-    if (const auto progress = LabProgress::load(m_labId); progress.finished)
+    if (const auto progress = LabProgress::load(m_labId); progress.finished && !guide.incident)
         sentences << tr("You have finished this exercise before, and your best score (%1) stays.").arg(progress.score);
     return sentences;
 }

@@ -31,6 +31,8 @@ public:
     /// Called before a lab starts. Checks whether the browser tab's storage holds a run of this lab at the step that is
     /// being opened. If so, copies that run's settings into `options`, and later restores the student's edits.
     void begin(const QString& labId, const PageLocation& location, lab::SessionOptions& options);
+    /// Called after the lab has opened. If reopen() has found the exercise finished, replays that run to its result.
+    void replayFinishedRun();
     /// Called instead of begin() for a run that must leave the stored work alone, such as a demo.
     void beginUnstored();
     /// Stores the running lab now. This also happens automatically every few seconds. Returns false if a reload would
@@ -58,10 +60,12 @@ Q_SIGNALS:
     /// Emitted when the notice about the restored session (noticePosted()) no longer applies, because the exercise step
     /// has changed.
     void noticeOutdated();
+    void restored(); ///< Emitted when a reopened lab has its stored state again.
 
 private:
     bool store(const QCborMap& record);
     void fetchClusterState();
+    void storeFinishedRun();
     bool storeOwnLab(const QString& labId, const std::string& folder);
     bool reopenCluster();
     bool reopenOwnLab();
@@ -82,6 +86,7 @@ private:
     /// Progress of restoring m_record into the running lab.
     enum class RestoreState { None, Pending, InProgress } m_restoreState = RestoreState::None;
     std::optional<int> m_noticeStep; ///< The step to which the last notice refers.
+    bool m_wasFinished = false; ///< In the latest snapshot.
     int m_runCount = 0; ///< How many times the current lab has been started.
     ClusterCapture m_cluster;
     std::shared_ptr<TemporaryLabFolder> m_folder; ///< Holds the files of the lab that the user dropped onto the page.

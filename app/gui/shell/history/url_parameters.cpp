@@ -99,6 +99,8 @@ ParameterValue validateParameter(
         return validateSpeed(value);
     if (name == u"class")
         return validateClassAddress(value);
+    if (name == u"page" && !lab.isEmpty() && value == u"board")
+        return {.text = value};
     if (name == u"page")
         return lab.isEmpty() ? matchChoice(value, {"clusters", "cluster", "own-lab"})
                              : ParameterValue{.advice = AddressText::tr("The address also names an exercise.")};

@@ -21,7 +21,7 @@ struct UrlParameterChoices {
 /// The validated parameters of the page's URL. A string is empty if its parameter is absent or invalid.
 struct UrlParameters {
     QString lab;
-    QString page; ///< The page to open, for pages that have no lab ID: "clusters", "cluster" or "own-lab".
+    QString page; ///< The page to open: "clusters", "cluster" or "own-lab", or with a lab "board".
     QString language, theme, timing, speed;
     /// Join code or address of a class.
     QString classAddress;

@@ -45,9 +45,9 @@ const std::array<LinkDegradation, 3>& linkDegradations()
 std::pair<QString, QString> faultWording(
     const lab::FaultDefinition& fault, const lab::Snapshot& snapshot, const std::string& name)
 {
-    const auto node = std::ranges::find(snapshot.nodes, name, &lab::NodeView::name);
-    const bool isApiServer = node != snapshot.nodes.end() && node->kind == lab::NodeKind::Kubernetes;
-    const bool isPod = node != snapshot.nodes.end() && node->pod;
+    const auto* node = snapshot.node(name);
+    const bool isApiServer = node != nullptr && node->kind == lab::NodeKind::Kubernetes;
+    const bool isPod = node != nullptr && node->pod;
     if (isApiServer && fault.loads == lab::FaultDefinition::Loads::Files)
         return {FaultText::tr("Apply"), QStringLiteral("kubectl apply")};
     const auto equivalent = sanitizeText(fault.realWorldEquivalent);
@@ -86,12 +86,10 @@ QString proposeFaultValue(
         return std::minmax(candidate.from, candidate.to) == std::minmax(command.node, command.otherNode);
     });
     if (fault.parameter.key == "port" && link != snapshot.links.end() && link->layer != lab::LinkLayer::Gossip)
-        if (const auto to = std::ranges::find(snapshot.nodes, link->to, &lab::NodeView::name);
-            to != snapshot.nodes.end())
+        if (const auto* to = snapshot.node(link->to); to != nullptr)
             return QString::number(lab::kindOf(to->kind).webPort);
-    if (const auto node = std::ranges::find(snapshot.nodes, command.node, &lab::NodeView::name);
-        fault.target == lab::FaultDefinition::Target::Clock && node != snapshot.nodes.end() &&
-        node->clockSkew != Duration::zero())
+    if (const auto* node = snapshot.node(command.node);
+        fault.target == lab::FaultDefinition::Target::Clock && node != nullptr && node->clockSkew != Duration::zero())
         return sanitizeText(formatGoDuration(node->clockSkew));
     return sanitizeText(fault.parameter.defaultText);
 }

@@ -92,7 +92,7 @@ void showKeyboardShortcuts(QWidget* window)
         "<tr><td><b>Delete</b></td><td>stop the node; in your own cluster: remove the node or link</td></tr>"
         "<tr><td><b>Esc</b></td><td>in the picture: deselect the node</td></tr>"
         "<tr><td><b>Ctrl+L</b></td><td>picture or table</td></tr>"
-        "<tr><td><b>Ctrl+1 to 5</b></td><td>picture, node, sequence, events, runs</td></tr>"
+        "<tr><td><b>Ctrl+1 to 4</b></td><td>picture, node, sequence, events</td></tr>"
         "<tr><td><b>Ctrl+Shift+E</b></td><td>query a Prometheus</td></tr>"
         "<tr><td><b>Ctrl and + − 0</b></td><td>larger, smaller, normal text</td></tr>"
         "<tr><td><b>F9</b> or Ctrl+E</td><td>solve this step</td></tr>"

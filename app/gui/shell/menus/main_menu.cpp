@@ -188,7 +188,6 @@ void MainMenu::fillViewMenu(QMenu& menu)
     menu.addAction(tr("Selected &node"), platformKeys(Qt::CTRL | Qt::Key_2), this, pageOpener("node"));
     menu.addAction(tr("&Sequence"), platformKeys(Qt::CTRL | Qt::Key_3), this, pageOpener("sequence"));
     menu.addAction(tr("&Events"), platformKeys(Qt::CTRL | Qt::Key_4), this, pageOpener("events"));
-    menu.addAction(tr("&Runs of this lab"), platformKeys(Qt::CTRL | Qt::Key_5), this, pageOpener("runs"));
     menu.addAction(tr("Prometheus e&xpression"), platformKeys(Qt::CTRL | Qt::SHIFT | Qt::Key_E), this,
         onlyInLab([](LabPage& lab) { lab.showExpression(); }));
     menu.addAction(tr("&Why notifications were sent"), platformKeys(Qt::CTRL | Qt::SHIFT | Qt::Key_W), this,

@@ -24,8 +24,8 @@ namespace {
 /// Returns the URL of a node's web page, or an invalid URL if a browser cannot reach it.
 QUrl webUrlOf(const lab::Snapshot& snapshot, const QString& name)
 {
-    const auto node = std::ranges::find(snapshot.nodes, name.toStdString(), &lab::NodeView::name);
-    return node == snapshot.nodes.end() ? QUrl() : QUrl(QString::fromStdString(node->webUrl));
+    const auto* node = snapshot.node(name.toStdString());
+    return node == nullptr ? QUrl() : QUrl(QString::fromStdString(node->webUrl));
 }
 
 } // namespace

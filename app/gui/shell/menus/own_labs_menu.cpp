@@ -1,7 +1,7 @@
 #include "gui/shell/menus/own_labs_menu.h"
 
-#include "common/new_lab.h"
-#include "common/user_labs.h"
+#include "common/labs/new_lab.h"
+#include "common/labs/user_labs.h"
 #include "gui/kit/platform/capabilities.h"
 #include "gui/kit/platform/files.h"
 #include "gui/kit/widgets/message.h"

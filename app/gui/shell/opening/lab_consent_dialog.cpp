@@ -4,6 +4,7 @@
 #include "gui/kit/theme/theme.h"
 #include "gui/kit/widgets/check_box.h"
 #include "gui/kit/widgets/text/display_text.h"
+#include "gui/kit/widgets/widget_factories.h"
 #include "gui/kit/widgets/wrap_label.h"
 
 #include <QDialogButtonBox>
@@ -15,19 +16,9 @@ namespace halab::app {
 namespace {
 
 /// Maximum number of names in each list of the dialog. For further names, only their count is shown.
-constexpr std::size_t namesMax = 8;
+constexpr auto namesMax = 8UL;
 constexpr int nameLengthMax = 64;
 constexpr int textWidth = 440, consentDialogMargin = 20;
-
-/// Creates a plain-text label, so that text from the lab is never interpreted as markup.
-WrapLabel* makePlainTextLabel(const QString& text, const char* role, QWidget* parent)
-{
-    auto* label = new WrapLabel(parent);
-    label->setTextFormat(Qt::PlainText);
-    label->setText(text);
-    label->setProperty("role", role);
-    return label;
-}
 
 QString formatNameList(const std::vector<std::string>& names)
 {
@@ -53,10 +44,10 @@ LabConsentDialog::LabConsentDialog(const LabInfo& lab, const lab::LabFootprint& 
     auto* column = new QVBoxLayout(this);
     column->setContentsMargins(consentDialogMargin, 18, consentDialogMargin, 16);
     column->setSpacing(4);
-    auto* title = makePlainTextLabel(lab.title, "title", this);
+    auto* title = makePlainLabel(lab.title, "title", this);
     title->setFont(Theme::font(1.15, QFont::DemiBold));
     column->addWidget(title);
-    column->addWidget(makePlainTextLabel(hasCapability(Capability::Folders)
+    column->addWidget(makePlainLabel(hasCapability(Capability::Folders)
             ? tr("This lab is not part of HA Lab. Its folder: %1").arg(sanitizeLine(lab.folder))
             : tr("This lab is not part of HA Lab. It runs inside this page, and connects to nothing outside."),
         "muted", this));
@@ -64,8 +55,8 @@ LabConsentDialog::LabConsentDialog(const LabInfo& lab, const lab::LabFootprint& 
         if (names.empty())
             return;
         column->addSpacing(10);
-        column->addWidget(makePlainTextLabel(heading, "section", this));
-        column->addWidget(makePlainTextLabel(formatNameList(names), "", this));
+        column->addWidget(makePlainLabel(heading, "section", this));
+        column->addWidget(makePlainLabel(formatNameList(names), "", this));
     };
     addSection(tr("Nodes that it starts"), opening.nodes);
     const bool hasSockets = hasCapability(Capability::Sockets);
@@ -74,7 +65,7 @@ LabConsentDialog::LabConsentDialog(const LabInfo& lab, const lab::LabFootprint& 
     addSection(tr("Files that its nodes read"), opening.files);
     if (hasSockets && !opening.externalAddresses.empty()) {
         addSection(tr("Addresses outside the lab"), opening.externalAddresses);
-        column->addWidget(makePlainTextLabel(
+        column->addWidget(makePlainLabel(
             tr("The nodes want to connect to these addresses. Unless you allow it, they reach only each other."),
             "muted", this));
         m_allowOutsideCheckBox = new CheckBox(m_requestedReach == Reach::All

@@ -1,6 +1,7 @@
 #include "gui/shell/opening/lab_opener.h"
 
 #include "common/open_cluster.h"
+#include "common/output/output_folder.h"
 #include "common/progress/incident_choice.h"
 #include "common/progress/saved_runs.h"
 #include "convert/imported_cluster.h"
@@ -128,6 +129,8 @@ void LabOpener::openLab(const LabInfo& lab, const OpenOptions& overrides)
         options.seed = overrides.seed;
     if (!overrides.runtime.empty())
         options.runtime = overrides.runtime;
+    if (const auto recovered = recoverInterruptedWrite(options.labFolder); !recovered)
+        return showMessageBox(m_pages.window(), sanitizeText(recovered.error().toString()));
     const auto machine = makeMachineHost();
     const auto exercise = lab::loadExercise(machine->host().disk(), options.labFolder, options.timing);
     const auto opening = exercise ? lab::footprintOf(*exercise) : lab::LabFootprint();
@@ -211,12 +214,20 @@ void LabOpener::startSession(const QString& labId, lab::SessionOptions options, 
         m_sessionStore->begin(labId, location, options);
     assignIncident(options, labId);
     m_controller.open(options);
+    if (m_sessionStore)
+        m_sessionStore->replayFinishedRun();
 }
 
 void LabOpener::show(QWidget* page, const QString& title, const PageLocation& location)
 {
     m_pages.window()->setWindowTitle(title);
-    m_pages.showPage(page, location);
+    const auto lab = location.page.isEmpty() ? m_list.find(location.lab) : std::nullopt;
+    PageLocation parent;
+    if (location.page == PageLocation::cluster)
+        parent = {.page = PageLocation::clusters};
+    else if (lab && lab->origin == LabInfo::Origin::Practice)
+        parent = {.lab = lab->id, .page = PageLocation::board};
+    m_pages.showPage(page, location, parent);
 }
 
 std::optional<LabInfo> LabOpener::nextExercise() const
@@ -306,13 +317,22 @@ void LabOpener::showIncidentBoard(const QString& labId)
 {
     auto* page = m_pages.findChild<IncidentBoardPage*>();
     if (page == nullptr) {
-        page = m_pages.addOverlay<IncidentBoardPage>();
+        page = new IncidentBoardPage(&m_pages);
+        m_pages.addWidget(page);
+        connect(page, &IncidentBoardPage::backRequested, this, &LabOpener::goHome);
+        connect(page, &IncidentBoardPage::themeToggleRequested, this, toggleTheme);
         connect(page, &IncidentBoardPage::incidentRequested, this,
             [this](const QString& id, std::uint64_t number) { open(id, {.seed = number}); });
     }
-    page->showLab(m_list.find(labId).value_or(LabInfo()));
-    m_pages.showOverlay(page);
-    page->focusFirst();
+    const auto lab = m_list.find(labId);
+    if (!lab || lab->origin != LabInfo::Origin::Practice)
+        return showStartPage();
+    leaveLab([this, page, lab = *lab] {
+        m_controller.close();
+        page->showLab(lab);
+        show(page, tr("%1 — HA Lab").arg(lab.title), {.lab = lab.id, .page = PageLocation::board});
+        page->focusFirst();
+    });
 }
 
 void LabOpener::showClusterPage()
@@ -330,14 +350,22 @@ void LabOpener::openCluster(const ClusterStart& start, const QString& link)
     leaveFor(location, [=, this] { beginCluster(start, location); });
 }
 
-void LabOpener::beginCluster(const ClusterStart& start, const PageLocation& location)
+void LabOpener::reopenCluster(const ClusterStart& start, const std::string& runtime)
+{
+    beginCluster(start, {.page = PageLocation::cluster}, runtime, m_controller.options().reach);
+}
+
+void LabOpener::beginCluster(
+    const ClusterStart& start, const PageLocation& location, const std::string& runtime, Reach reach)
 {
     const auto folder =
         m_clusters->writeToTemporaryFolder(start.restoredFiles.empty() ? start.lab.files : start.restoredFiles);
     if (!folder)
         return showMessageBox(m_pages.window(), sanitizeText(folder.error().toString()));
     auto options = optionsFor(readLabInfo(QString::fromStdString(*folder)), {});
-    options.reach = Reach::Lab; // whatever addresses the files have
+    options.reach = reach;
+    if (!runtime.empty())
+        options.runtime = runtime;
     m_openLabId.clear();
     startSession({}, options, location);
     m_pages.lab()->begin(start);
@@ -388,6 +416,8 @@ void LabOpener::goHome()
         return m_pages.goBack();
     if (m_pages.isInLab() && m_pages.lab()->cluster()->isCluster())
         return showClusterPage();
+    if (const auto parent = m_pages.parentLocation(); parent.page == PageLocation::board)
+        return showIncidentBoard(parent.lab);
     if (m_pages.currentWidget() != m_pages.home())
         showStartPage();
 }

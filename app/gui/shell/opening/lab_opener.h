@@ -60,6 +60,8 @@ public:
     /// Resumes the lab at its saved step, or starts it from the beginning if there is no saved run.
     void resume(const QString& labId);
     void openCluster(const ClusterStart& start, const QString& link = {});
+    /// Replaces the running cluster with `start` in `runtime`, without asking about unsaved work.
+    void reopenCluster(const ClusterStart& start, const std::string& runtime);
     /// Opens a lab from a link with the options recorded in `journal`, without asking for consent.
     void openLinked(const QString& folder, const lab::journal::Journal& journal, const PageLocation& location);
 
@@ -75,12 +77,12 @@ public:
     void openNext();
 
     void showStartPage();
-    /// Shows the board of a lab with incidents over the start page.
+    /// Shows the board of a lab with incidents.
     void showIncidentBoard(const QString& labId);
     /// Shows the page on which users build or open their own cluster.
     void showClusterPage();
-    /// Goes up one page: from an overlay to the page beneath it, from a running cluster to the cluster page, and
-    /// otherwise to the start page.
+    /// Goes up one page: from an overlay to the page beneath it, from a running cluster to the cluster page, from an
+    /// incident to its board, and otherwise to the start page.
     void goHome();
     /// Saves the cluster as shown, including edits that have not been applied to a node.
     void saveCluster() { saveAndThen({}); }
@@ -110,7 +112,9 @@ private:
     void leaveFor(const PageLocation& location, const std::function<void()>& then);
     void askToLeave(const std::function<void()>& then);
     void startSession(const QString& labId, lab::SessionOptions options, const PageLocation& location);
-    void beginCluster(const ClusterStart& start, const PageLocation& location);
+    /// `reach` replaces that of the base options, whatever addresses the files have.
+    void beginCluster(const ClusterStart& start, const PageLocation& location, const std::string& runtime = {},
+        Reach reach = Reach::Lab);
     void show(QWidget* page, const QString& title, const PageLocation& location);
     /// Saves the cluster and calls `then`. If `then` is empty, shows where the cluster was saved.
     void saveAndThen(const std::function<void()>& then, bool asksForFolder = false);

@@ -1,6 +1,7 @@
 #include "gui/shell/opening/link_controller.h"
 
-#include "common/output_file.h"
+#include "common/labs/temporary_lab_folder.h"
+#include "common/output/output_file.h"
 #include "gui/kit/platform/frame.h"
 #include "gui/kit/widgets/message.h"
 #include "gui/kit/widgets/text/display_text.h"
@@ -11,7 +12,6 @@
 #include "gui/shell/clusters/lab_drill.h"
 #include "gui/shell/opening/lab_opener.h"
 #include "gui/shell/opening/run_files.h"
-#include "gui/shell/opening/temporary_lab_folder.h"
 #include "gui/shell/window_pages.h"
 #include "gui/workspace/recordings/recording_page.h"
 #include "share/link_description.h"

@@ -1,6 +1,6 @@
 #include "gui/shell/opening/packed_course.h"
 
-#include "common/course_pack.h"
+#include "common/labs/course_pack.h"
 #include "gui/kit/widgets/message.h"
 #include "gui/kit/widgets/text/display_text.h"
 #include "gui/learn/course/lab_list.h"
@@ -72,7 +72,7 @@ void showPackedCourse(MainWindow& window, const std::string& json)
     if (json.empty())
         return;
     const auto pack = parseCoursePack(json);
-    if (const auto listed = pack ? installPackedLabs(window, *pack) : Status(tl::unexpected(pack.error())); !listed)
+    if (const auto listed = pack ? installPackedLabs(window, *pack) : Status(std::unexpected(pack.error())); !listed)
         return showMessageLater(window,
             PackText::tr("This course is damaged, and no points are reported. Ask its author to pack it again.") +
                 QStringLiteral("\n\n") + sanitizeText(listed.error().toString()));

@@ -2,7 +2,7 @@
 
 #include "base/i18n.h"
 #include "base/text_file.h"
-#include "common/output_file.h"
+#include "common/output/output_file.h"
 #include "gui/kit/platform/files.h"
 #include "gui/kit/widgets/message.h"
 #include "gui/kit/widgets/text/display_text.h"

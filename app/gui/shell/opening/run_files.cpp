@@ -86,6 +86,8 @@ void RunFiles::open(const QString& path, const QString& link)
     }
     if (const auto opened = m_page->open(path); !opened)
         return showMessageBox(m_pages.window(), sanitizeText(opened.error().toString()));
+    if (link.isEmpty())
+        Q_EMIT fileOpened(path);
     m_pages.showOverlay(m_page, link);
     m_page->panes()->focusCanvas();
 }

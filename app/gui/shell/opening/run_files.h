@@ -33,6 +33,7 @@ public:
 
 Q_SIGNALS:
     void pageCreated();
+    void fileOpened(const QString& path); ///< Not emitted for a recording that a link has produced.
     /// Asks to continue a run from a share link as a live lab. `at` is where to continue, measured from the start of
     /// the run.
     void continueLinkRequested(halab::Duration at);

@@ -15,6 +15,8 @@
 
 #include <algorithm>
 #include <functional>
+#include <string>
+#include <unordered_map>
 
 namespace halab::app {
 
@@ -30,11 +32,8 @@ QList<AnswerBars::Row> countAnswers(const classroom::Roster& roster, const Lesso
     QList<AnswerBars::Row> rows;
     for (const auto& choice : question.choices)
         rows.append({.answer = choice, .studentCount = 0, .isCorrect = question.correctAnswers.contains(choice)});
-    for (const auto& [number, seat] : roster.seats()) {
-        const auto* answer = seat.answerTo(roster.task().lab, question.id.toStdString());
-        if (!answer)
-            continue;
-        const auto value = sanitizeLine(answer->firstValue());
+    const auto count = [&](const std::string& answer, bool isCorrect) {
+        const auto value = sanitizeLine(answer);
         const auto text = question.choiceTexts.value(value, value);
         auto row = std::ranges::find(rows, text, &AnswerBars::Row::answer);
         if (row == rows.end()) {
@@ -42,8 +41,20 @@ QList<AnswerBars::Row> countAnswers(const classroom::Roster& roster, const Lesso
             row = std::prev(rows.end());
         }
         ++row->studentCount;
-        row->isCorrect = row->isCorrect || (answer->isRight && answer->correctedValue.empty());
+        row->isCorrect = row->isCorrect || isCorrect;
+    };
+    std::unordered_map<std::string, std::string> votes;
+    for (const auto& poll : roster.audience().polls())
+        if (poll.question.lab == roster.task().labId() && poll.question.id == question.id.toStdString())
+            votes = poll.answers;
+    for (const auto& [number, seat] : roster.seats()) {
+        if (const auto* answer = seat.answerTo(roster.task().lab, question.id.toStdString())) {
+            count(answer->firstValue(), answer->isRight && answer->correctedValue.empty());
+            votes.erase(classroom::Audience::voterOfSeat(number));
+        }
     }
+    for (const auto& [voter, answer] : votes)
+        count(answer, false);
     std::ranges::stable_sort(rows, std::ranges::greater(), &AnswerBars::Row::studentCount);
     return rows.mid(0, rowsMax);
 }

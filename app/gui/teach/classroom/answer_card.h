@@ -71,7 +71,7 @@ private:
 };
 
 /// Counts the class's answers to one question and returns the six most frequent. Predefined choices are included even
-/// if nobody chose them.
+/// if nobody chose them. A vote counts unless the voter has answered in their own lab.
 QList<AnswerBars::Row> countAnswers(const classroom::Roster& roster, const Lesson::Question& question);
 
 } // namespace halab::app

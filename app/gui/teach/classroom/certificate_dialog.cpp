@@ -3,6 +3,7 @@
 #include "classroom/messages.h"
 #include "gui/kit/theme/theme.h"
 #include "gui/kit/widgets/text/missing_glyphs.h"
+#include "gui/kit/widgets/widget_factories.h"
 #include "gui/kit/widgets/wrap_label.h"
 #include "gui/learn/report/glyph_warning.h"
 
@@ -39,11 +40,10 @@ CertificateDialog::CertificateDialog(const Certificate& certificate, QWidget* pa
     form->setHorizontalSpacing(14);
     form->addRow(tr("Your &name"), m_name);
     form->addRow(tr("&Course"), m_course);
-    auto* description = new WrapLabel(this);
-    description->setProperty("role", "muted");
-    description->setText(
+    auto* description = makePlainLabel(
         tr("One page as PDF, with the exercises that you have completed and what you can do now. Exercises: %1")
-            .arg(certificate.passedCount()));
+            .arg(certificate.passedCount()),
+        "muted", this);
     m_errorLabel->setProperty("role", "error");
     m_errorLabel->hide();
     auto* buttons = new QDialogButtonBox(QDialogButtonBox::Cancel, this);

@@ -1,6 +1,7 @@
 #include "gui/teach/classroom/class_documents.h"
 
-#include "common/output_file.h"
+#include "classroom/vote_bars.h"
+#include "common/output/output_file.h"
 #include "gui/kit/widgets/text/display_text.h"
 #include "gui/teach/classroom/class_workbook.h"
 #include "host/disk.h"
@@ -125,6 +126,16 @@ ClassReport classReportOf(const classroom::Roster& roster, const LessonCache& le
         sum.exercise.outcomes = outcomesOf(lessons, lab);
         report.exercises << sum.exercise;
     }
+    for (const auto& poll : roster.audience().polls()) {
+        ClassReport::Poll counted{.question = sanitizeLine(poll.question.prompt)};
+        for (const auto& bar : classroom::groupVotes(poll.question, poll.tally()))
+            counted.answers.append({.text = sanitizeLine(bar.label), .votes = bar.count, .isRight = bar.isRight});
+        if (!poll.answers.empty())
+            report.polls << counted;
+    }
+    report.phoneCount = int(classroom::countVotes(roster.audience().polls()).phones.size());
+    if (!report.to.isValid()) // votes have no date
+        report.to = QDate::currentDate();
     report.from = order.empty() ? report.to : localDay(order.front().first);
     return report;
 }

@@ -3,10 +3,9 @@
 #include "base/hash.h"
 #include "classroom/results.h"
 #include "classroom/vote_page.h"
-#include "common/output_file.h"
+#include "common/output/output_file.h"
 #include "common/page_folder.h"
 #include "gui/kit/widgets/text/display_text.h"
-#include "gui/teach/classroom/class_backup.h"
 #include "gui/teach/classroom/class_documents.h"
 #include "gui/teach/classroom/class_lab_package.h"
 #include "gui/teach/classroom/class_workbook.h"
@@ -18,38 +17,39 @@ namespace halab::app {
 
 namespace {
 
-constexpr int rosterPollIntervalMs = 250, idlePollsMax = 4, backupIntervalMs = 5000;
+constexpr int rosterPollIntervalMs = 250, idlePollsMax = 4;
+constexpr int farewellMs = 3000; ///< A phone asks every second.
 
 } // namespace
 
 ClassHost::ClassHost(QObject* parent)
     : QObject(parent)
+    , m_failures([this](const Error& error) { Q_EMIT draftFailed(error); })
 {
     m_pollTimer.setInterval(rosterPollIntervalMs);
     connect(&m_pollTimer, &QTimer::timeout, this, &ClassHost::poll);
-}
-
-ClassHost::~ClassHost()
-{
-    if (m_classroom)
-        ClassBackup::remove();
+    m_farewellTimer.setSingleShot(true);
+    connect(&m_farewellTimer, &QTimer::timeout, this, &ClassHost::stopClosedServer);
 }
 
 Status ClassHost::open(const SocketAddress& address, const classroom::ClassTask& task, const std::string& labFolder,
     const std::string& bundle)
 {
     close();
+    stopClosedServer(); // it has the port
     auto machine = makeMachineHost();
     m_plan = DayPlan::load(QDate::currentDate());
     auto server = classroom::Classroom::open(machine->host(), address, {});
     HALAB_TRY(server);
     m_machine = std::move(machine);
     m_classroom = std::move(*server);
-    m_backupLock = ClassBackup::acquireLock();
+    m_classroom->setStoreHandler([this] { writeDraft(); });
+    m_draft = std::make_shared<DraftFile>(DraftFile::Kind::Class);
+    m_failures.check({}); // each class reports its own failure
+    m_context = {.address = m_classroom->address()};
     locateWebBuild();
     roster().setTask(beginTask(task, labFolder, bundle));
-    m_notifiedChanges = m_notifiedViewUpdates = m_savedChanges = m_backedUpChanges = 0;
-    m_sinceBackup.start();
+    m_notifiedChanges = m_notifiedViewUpdates = m_savedChanges = m_draftedChanges = 0;
     m_pollTimer.start();
     Q_EMIT opened();
     Q_EMIT changed();
@@ -61,11 +61,21 @@ void ClassHost::close()
     if (!m_classroom)
         return;
     m_pollTimer.stop();
-    m_classroom.reset();
-    m_machine.reset();
-    ClassBackup::remove();
-    m_backupLock.reset();
+    roster().showToAudience({.hasTalkEnded = true});
+    const bool hasPhones = roster().audience().phoneCount() > 0;
+    m_closedClass = {std::move(m_machine), std::move(m_classroom)};
+    if (hasPhones)
+        m_farewellTimer.start(farewellMs);
+    else
+        stopClosedServer();
+    std::exchange(m_draft, nullptr)->remove();
     Q_EMIT closed();
+}
+
+void ClassHost::stopClosedServer()
+{
+    m_closedClass.second.reset();
+    m_closedClass.first.reset();
 }
 
 classroom::ClassTask ClassHost::beginTask(
@@ -108,11 +118,14 @@ void ClassHost::beginBreak()
     setPlan(plan);
 }
 
-void ClassHost::restore(const classroom::SavedClass& interrupted)
+void ClassHost::restore(const InterruptedClass& interrupted)
 {
-    roster().restore(interrupted);
+    roster().restore(interrupted.saved);
+    m_draft = interrupted.draft;
+    m_context.talkPosition = interrupted.context.talkPosition;
+    const auto& savedTask = interrupted.saved.task;
     if (const auto task = roster().task();
-        task.isTeachersOwnLab && task.lab == interrupted.task.lab && task.labDigest != interrupted.task.labDigest)
+        task.isTeachersOwnLab && task.lab == savedTask.lab && task.labDigest != savedTask.labDigest)
         roster().setTask(task); // the lab was modified in the meantime
     Q_EMIT changed();
 }
@@ -126,20 +139,29 @@ void ClassHost::switchExercise(
     Q_EMIT changed();
 }
 
-void ClassHost::saveBackupIfDue()
+void ClassHost::setTalkPosition(const QCborMap& position)
 {
-    if (roster().revision() == m_backedUpChanges || !m_sinceBackup.hasExpired(backupIntervalMs))
+    m_context.talkPosition = position;
+    writeDraft();
+}
+
+void ClassHost::writeDraft()
+{
+    if (!isOpen() || (roster().revision() == m_draftedChanges && m_context == m_draftedContext))
         return;
-    m_backedUpChanges = roster().revision();
-    m_sinceBackup.restart();
-    const auto saved = ClassBackup::save(classroom::serializeClass(roster(), now()));
-    if (std::exchange(m_lastBackupSucceeded, saved.has_value()) && !saved)
-        Q_EMIT backupFailed(saved.error());
+    if (hasResults())
+        m_failures.check(m_draft->write(makeClassRecord(classroom::serializeClass(roster(), now()), m_context)));
+    else
+        m_draft->remove(); // the teacher may have removed the last seat
+    if (m_failures.isFailing()) // the next poll tries again
+        return;
+    m_draftedChanges = roster().revision();
+    m_draftedContext = m_context;
 }
 
 void ClassHost::poll()
 {
-    saveBackupIfDue();
+    writeDraft();
     const auto changes = roster().revision(), viewUpdates = roster().previewRevision();
     if (changes == m_notifiedChanges && viewUpdates == m_notifiedViewUpdates && ++m_idlePolls < idlePollsMax)
         return;
@@ -149,11 +171,9 @@ void ClassHost::poll()
     Q_EMIT changed();
 }
 
-bool ClassHost::hasUnsavedResults() const
-{
-    return isOpen() && (!roster().seats().empty() || roster().audience().hasVotes()) &&
-        roster().revision() != m_savedChanges;
-}
+bool ClassHost::hasResults() const { return !roster().seats().empty() || roster().audience().hasVotes(); }
+
+bool ClassHost::hasUnsavedResults() const { return isOpen() && hasResults() && roster().revision() != m_savedChanges; }
 
 Status ClassHost::save(const QString& path)
 {

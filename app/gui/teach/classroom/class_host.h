@@ -4,12 +4,12 @@
 // GUI thread, one per second from each student and a few more while they work.
 
 #include "classroom/classroom.h"
+#include "common/drafts/write_failure.h"
+#include "gui/teach/classroom/class_draft.h"
 #include "gui/teach/classroom/lesson_cache.h"
 #include "gui/teach/classroom/plan/day_plan.h"
 #include "host/world.h"
 
-#include <QElapsedTimer>
-#include <QLockFile>
 #include <QObject>
 #include <QTimer>
 
@@ -18,13 +18,13 @@
 
 namespace halab::app {
 
-/// Hosts a class: runs its server and manages its exercise, day plan and results.
+/// Hosts a class: runs its server and manages its exercise, day plan and results. The results are kept in a draft
+/// until close() is called, so they outlast this object.
 class ClassHost : public QObject {
     Q_OBJECT
 
 public:
     explicit ClassHost(QObject* parent = nullptr);
-    ~ClassHost() override;
 
     void setCourse(const QList<LabInfo>& labs) { m_lessons.setCourse(labs); }
 
@@ -32,6 +32,7 @@ public:
     /// students download. Returns the operating system's error on failure.
     Status open(const SocketAddress& address, const classroom::ClassTask& task, const std::string& labFolder,
         const std::string& bundle = {});
+    /// Stops the server, and deletes the results.
     void close();
     /// Switches the whole class to another exercise. Earlier results are kept.
     void switchExercise(const classroom::ClassTask& task, const std::string& labFolder, const std::string& bundle = {});
@@ -41,8 +42,12 @@ public:
     void locateWebBuild(); ///< Searches again for the web build of HA Lab that is served to students.
     /// Serves the web build in `folder`, or none if that is empty.
     void setWebAppFolder(const std::string& folder) { m_classroom->setWebAppFolder(folder); }
-    /// Restores the roster and results of an interrupted class. Call it before any student has joined.
-    void restore(const classroom::SavedClass& interrupted);
+    /// Restores the roster and results of an interrupted class. Its draft must have been claimed, and becomes that of
+    /// this class. Call it before any student has joined.
+    void restore(const InterruptedClass& interrupted);
+    /// Set parts of the ClassContext that the draft stores.
+    void setLabFolders(const QStringList& folders) { m_context.labFolders = folders; }
+    void setTalkPosition(const QCborMap& position);
 
     /// Returns the day's plan. It includes the current activity even if the teacher made no plan.
     const DayPlan& plan() const { return m_plan; }
@@ -75,12 +80,14 @@ Q_SIGNALS:
     void lessonChanged();
     void planChanged();
     void closed();
-    /// Emitted when saving the recovery copy of the class starts to fail.
-    void backupFailed(const halab::Error& error);
+    /// Emitted when writing the draft of the class starts to fail.
+    void draftFailed(const halab::Error& error);
 
 private:
     void poll();
-    void saveBackupIfDue();
+    void stopClosedServer();
+    bool hasResults() const;
+    void writeDraft();
     /// Starts an exercise for the class: loads it, and records its start in the day's schedule. Returns `task` in the
     /// form that is sent to the students.
     classroom::ClassTask beginTask(
@@ -88,18 +95,20 @@ private:
 
     std::unique_ptr<MachineHost> m_machine;
     std::unique_ptr<classroom::Classroom> m_classroom;
-    std::unique_ptr<QLockFile> m_backupLock;
+    /// The server of a class that was just closed. It stays for a moment, to tell the phones.
+    std::pair<std::unique_ptr<MachineHost>, std::unique_ptr<classroom::Classroom>> m_closedClass;
+    std::shared_ptr<DraftFile> m_draft;
+    ClassContext m_context, m_draftedContext;
     Lesson m_lesson;
     LessonCache m_lessons;
     DayPlan m_plan;
-    QTimer m_pollTimer;
-    QElapsedTimer m_sinceBackup;
-    bool m_lastBackupSucceeded = true;
+    QTimer m_pollTimer, m_farewellTimer;
+    WriteFailureReporter m_failures;
     /// Earlier values of the class roster's revision counters, used to detect changes:
     /// - m_notifiedChanges, m_notifiedViewUpdates: at the last poll that emitted changed().
     /// - m_savedChanges: at the last export of the results.
-    /// - m_backedUpChanges: at the last backup attempt.
-    std::uint64_t m_notifiedChanges = 0, m_notifiedViewUpdates = 0, m_savedChanges = 0, m_backedUpChanges = 0;
+    /// - m_draftedChanges: at the last write of the draft.
+    std::uint64_t m_notifiedChanges = 0, m_notifiedViewUpdates = 0, m_savedChanges = 0, m_draftedChanges = 0;
     int m_idlePolls = 0; ///< The number of consecutive polls that found the class roster unchanged.
     bool m_hasLabChanged = false;
 };

@@ -16,6 +16,7 @@
 #include "gui/teach/classroom/seats/seat_watch.h"
 #include "gui/teach/classroom/seats/step_distribution_bar.h"
 #include "gui/teach/classroom/seats/wall_view.h"
+#include "gui/teach/classroom/vote_card.h"
 #include "gui/teach/classroom/web_build_notice.h"
 
 #include <QDate>
@@ -120,6 +121,7 @@ void ClassPage::refresh()
     QList<int> bySteps(lesson.steps.size() + 1, 0);
     m_connectedCount = m_stuckCount = m_doneCount = m_blockedCount = 0;
     m_seatCount = int(roster.seats().size());
+    m_phoneCount = int(roster.audience().knownPhoneCount());
     const auto seats = buildSeatViews();
     for (const auto& view : seats) {
         const auto& seat = roster.seats().at(view.number);
@@ -148,6 +150,7 @@ void ClassPage::refresh()
     m_labChangedNotice->setVisible(m_classHost.hasLabChanged());
     m_predictionsCard->show(roster);
     m_answersCard->show(roster);
+    m_voteCard->showPolls(roster.audience().polls());
     m_clock->setText(QTime::currentTime().toString(QStringLiteral("HH:mm")));
     m_status->setText(status());
     showPanel();
@@ -161,7 +164,14 @@ void ClassPage::showSeats(const QList<SeatView>& seats)
     m_table->setVisible(!seats.isEmpty() && isTable());
     m_asTable->setChecked(isTable());
     m_emptyLabel->setVisible(seats.isEmpty());
-    m_emptyLabel->setText(m_seatCount == 0 ? tr("Nobody has joined yet") : tr("No students match this filter"));
+    if (m_seatCount > 0)
+        m_emptyLabel->setText(tr("No students match this filter"));
+    else if (m_phoneCount > 0)
+        m_emptyLabel->setText(tr("No student has a seat yet. Phones: %1. Votes: %2.")
+                                  .arg(m_phoneCount)
+                                  .arg(classroom::countVotes(m_classHost.roster().audience().polls()).total));
+    else
+        m_emptyLabel->setText(tr("Nobody has joined yet"));
 }
 
 /// Switches between the students' cards and the table. If the old view had the keyboard focus, the new one gets it.
@@ -214,6 +224,8 @@ QString ClassPage::status() const
 {
     QStringList parts{tr("%1 of %2 students connected").arg(m_connectedCount).arg(m_seatCount)};
     parts << tr("%1 done").arg(m_doneCount) << tr("%1 stuck").arg(m_stuckCount);
+    if (m_phoneCount > 0)
+        parts << tr("phones: %1").arg(m_phoneCount);
     if (m_blockedCount > 0)
         parts << tr("exercise not opened: %1").arg(m_blockedCount);
     return parts.join(QStringLiteral("   ·   "));

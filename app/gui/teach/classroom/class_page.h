@@ -29,6 +29,7 @@ class SeatPanel;
 class SeatTable;
 class SeatWatch;
 class StepDistributionBar;
+class VoteCard;
 class WallView;
 class WrapLabel;
 
@@ -111,7 +112,7 @@ private:
     int m_watchedSeat = 0;
     std::unique_ptr<WallView> m_wall;
     /// The number of students in each state; m_seatCount is the total. "Blocked" students could not open the exercise.
-    int m_connectedCount = 0, m_stuckCount = 0, m_doneCount = 0, m_blockedCount = 0, m_seatCount = 0;
+    int m_connectedCount = 0, m_stuckCount = 0, m_doneCount = 0, m_blockedCount = 0, m_seatCount = 0, m_phoneCount = 0;
     bool m_isFrozen = false;
 
     QToolButton* m_back = nullptr;
@@ -138,6 +139,7 @@ private:
     QLabel* m_emptyLabel = nullptr;
     AnswerCard* m_predictionsCard = nullptr;
     AnswerCard* m_answersCard = nullptr;
+    VoteCard* m_voteCard = nullptr;
     SeatPanel* m_panel = nullptr;
     QScrollArea* m_sideScrollArea = nullptr;
     ElidedLabel* m_status = nullptr;

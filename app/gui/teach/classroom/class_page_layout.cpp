@@ -16,6 +16,7 @@
 #include "gui/teach/classroom/seats/seat_watch.h"
 #include "gui/teach/classroom/seats/step_distribution_bar.h"
 #include "gui/teach/classroom/seats/wall_view.h"
+#include "gui/teach/classroom/vote_card.h"
 #include "gui/teach/classroom/web_build_notice.h"
 
 #include <QLabel>
@@ -60,9 +61,6 @@ ClassPage::ClassPage(ClassHost& classHost, QWidget* parent)
 
     connect(&classHost, &ClassHost::opened, this, &ClassPage::beginClass);
     connect(&classHost, &ClassHost::closed, this, &ClassPage::closeWall);
-    connect(&classHost, &ClassHost::backupFailed, this, [this](const Error& error) {
-        showMessageBox(this, tr("Could not save the results: %1").arg(sanitizeText(error.toString())));
-    });
     connect(&classHost, &ClassHost::lessonChanged, this, &ClassPage::showLesson);
     connect(&classHost, &ClassHost::changed, this, &ClassPage::refresh);
     connectSeats();
@@ -285,6 +283,8 @@ QWidget* ClassPage::makeSeats()
     m_answersCard = new AnswerCard(tr("Answers"), false, page);
     answers->addWidget(m_predictionsCard, 3);
     answers->addWidget(m_answersCard, 4);
+    m_voteCard = new VoteCard(page);
+    answers->addWidget(m_voteCard, 4);
     column->addLayout(answers);
     column->addStretch(1);
     scroll->setWidget(page);

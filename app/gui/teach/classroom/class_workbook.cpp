@@ -1,6 +1,7 @@
 #include "gui/teach/classroom/class_workbook.h"
 
 #include "base/workbook.h"
+#include "classroom/vote_bars.h"
 #include "gui/kit/widgets/text/display_text.h"
 
 #include <QCoreApplication>
@@ -54,12 +55,11 @@ public:
         for (const auto& [number, seat] : roster.seats())
             add(seat);
         m_votes = {.name = toCellText(tr("Votes")),
-            .columnTitles = toCellTexts({tr("Exercise"), tr("Question"), tr("Answer"), tr("Votes")}),
+            .columnTitles = toCellTexts({tr("Exercise"), tr("Question"), tr("Answer"), tr("Votes"), tr("Right")}),
             .rows = {}};
         for (const auto& poll : roster.audience().polls())
-            for (const auto& [answer, count] : poll.tally())
-                m_votes.rows.push_back({toCellText(lessons.lessonFor(poll.question.lab).title), poll.question.prompt,
-                    poll.question.textOf(answer), double(count)});
+            if (!poll.answers.empty())
+                addVotes(poll);
     }
 
     std::vector<Worksheet> sheets() const
@@ -83,6 +83,16 @@ private:
     static SheetCell dateCell(Time at)
     {
         return std::chrono::sys_days(std::chrono::days(QDate(1970, 1, 1).daysTo(localDay(at))));
+    }
+
+    void addVotes(const classroom::AudiencePoll& poll)
+    {
+        const auto& question = poll.question;
+        for (const auto& bar : classroom::listVotes(question, poll.tally())) {
+            const auto verdict = question.rightAnswers.empty() ? QString() : bar.isRight ? tr("yes") : tr("no");
+            m_votes.rows.push_back({toCellText(m_lessons.lessonFor(question.lab).title), question.prompt, bar.label,
+                double(bar.count), toCellText(verdict)});
+        }
     }
 
     void add(const classroom::Seat& seat)

@@ -63,8 +63,8 @@ classroom::LabPreview previewFromSnapshot(const lab::Snapshot& snapshot, int ste
             .badge = node.badge,
             .badgeKind = node.badgeKind,
             .position = node.position,
-            .members = node.kind == lab::NodeKind::Alertmanager ? node.members : -1,
-            .membersExpected = node.kind == lab::NodeKind::Alertmanager ? node.membersExpected : -1,
+            .members = node.kind == lab::NodeKind::Alertmanager ? node.members : 0,
+            .membersExpected = node.kind == lab::NodeKind::Alertmanager ? node.membersExpected : 0,
             .notificationsSent = node.kind == lab::NodeKind::Alertmanager ? node.notificationsSent : 0});
     }
     const auto indexOf = [&](const std::string& name) {
@@ -110,11 +110,8 @@ lab::SnapshotPtr snapshotFromPreview(const classroom::LabPreview& preview)
         node.badgeKind = previewNode.badgeKind;
         node.notificationsSent = previewNode.notificationsSent;
         node.position = previewNode.position;
-        // An older version sends no members. The running Alertmanagers are then assumed to be one cluster.
-        const auto hasPosition = [](const classroom::PreviewNode& other) { return other.position >= 0; };
-        const int assumed = hasPosition(previewNode) ? int(std::ranges::count_if(preview.nodes, hasPosition)) : 0;
-        node.members = previewNode.members < 0 ? assumed : previewNode.members;
-        node.membersExpected = previewNode.membersExpected < 0 ? assumed : previewNode.membersExpected;
+        node.members = previewNode.members;
+        node.membersExpected = previewNode.membersExpected;
         snapshot->nodes.push_back(std::move(node));
     }
     snapshot->links.reserve(preview.links.size());

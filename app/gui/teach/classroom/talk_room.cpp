@@ -18,6 +18,7 @@ TalkRoom::TalkRoom(ClassHost& classHost, LabNamer nameLab, QObject* parent)
     connect(&classHost, &ClassHost::changed, this, &TalkRoom::refresh);
     connect(&classHost, &ClassHost::closed, this, [this] {
         forgetAssignments();
+        m_hasTalkBegun = !m_presenter.isNull();
         refresh();
     });
 }
@@ -25,6 +26,7 @@ TalkRoom::TalkRoom(ClassHost& classHost, LabNamer nameLab, QObject* parent)
 void TalkRoom::follow(Presenter& presenter)
 {
     m_presenter = &presenter;
+    m_hasTalkBegun = true;
     presenter.setVoteProvider([this](const QString& /*question*/) { return countVotes(); });
     connect(&presenter, &Presenter::sceneChanged, this, &TalkRoom::onSceneChanged);
     connect(&presenter, &QObject::destroyed, this, &TalkRoom::refresh);
@@ -55,7 +57,7 @@ void TalkRoom::refresh()
     if (!m_classHost.isOpen())
         return m_presenter ? m_presenter->setRoomNotice({}) : void();
     if (!m_presenter)
-        return m_classHost.roster().showToAudience({});
+        return m_classHost.roster().showToAudience({.hasTalkEnded = m_hasTalkBegun});
     const auto frame = m_presenter->visibleFrame();
     beginAssignment(frame.assignment);
     m_classHost.roster().showToAudience(screenOf(frame));
@@ -81,15 +83,19 @@ classroom::AudienceScreen TalkRoom::screenOf(const SceneFrame& frame)
         .title = isDemo ? m_presenter->lesson().title.toStdString() : plain(scene.headline),
         .lead = plain(isDemo ? scene.headline + ' ' + scene.lead : scene.lead),
         .caption = plain(scene.caption),
-        .isOpen = m_presenter->isVoteOpen()};
-    if (!isDemo || scene.kind != lab::Scene::Kind::Question)
-        return screen;
-    screen.question = classroom::PollQuestion{.lab = labNameOf(m_presenter->lesson().folder),
-        .id = scene.question.id,
-        .prompt = screen.caption,
-        .unit = scene.question.isTime ? "s" : ""};
-    for (const auto& choice : scene.question.choices)
-        screen.question->choices.push_back({.id = choice.id, .text = sanitizeLine(choice.text).toStdString()});
+        .isOpen = m_presenter->isVoteOpen(),
+        .hasTalkEnded = m_presenter->isOver()};
+    const auto pollOf = [this](const lab::SceneQuestion& question) {
+        auto poll = makePollQuestion(question);
+        poll.lab = labNameOf(m_presenter->lesson().folder);
+        return poll;
+    };
+    for (const auto& question : answeredQuestionsOf(scene))
+        screen.answered.push_back(pollOf(question));
+    if (isDemo && scene.kind == lab::Scene::Kind::Question) {
+        screen.question = pollOf(scene.question);
+        screen.question->prompt = screen.caption;
+    }
     return screen;
 }
 

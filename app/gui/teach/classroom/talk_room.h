@@ -52,6 +52,7 @@ private:
     QPointer<Presenter> m_presenter;
     QMap<QString, QString> m_labNames; ///< By folder.
     QMap<QString, QDateTime> m_assignmentEnds; ///< By folder, for the exercises that the talk has started.
+    bool m_hasTalkBegun = false; ///< In this class.
     bool m_showsAddress = false; ///< The teacher has asked for it on this scene.
 };
 

@@ -1,8 +1,8 @@
 #include "gui/teach/classroom/teacher_strip.h"
 
 #include "gui/kit/theme/theme.h"
+#include "gui/teach/classroom/class_draft.h"
 
-#include <QDateTime>
 #include <QPushButton>
 
 namespace halab::app {
@@ -24,12 +24,10 @@ void TeacherStrip::showOpen(const QString& status)
     m_discard->hide();
 }
 
-void TeacherStrip::showInterrupted(const classroom::SavedClass& saved)
+void TeacherStrip::showInterrupted(const InterruptedClass& interrupted)
 {
-    const auto at = QDateTime::fromMSecsSinceEpoch(unixMilliseconds(saved.savedAt)).toString(QStringLiteral("HH:mm"));
-    showText(tr("Your class of %1 was interrupted. Its seats and results are kept. Students: %2")
-                 .arg(at)
-                 .arg(saved.seats.size()),
+    showText(tr("Your class of %1 was interrupted. Its results are kept.").arg(interrupted.timeText()) + u' ' +
+            interrupted.countsText(),
         QStringLiteral("title"));
     m_back->setText(tr("Continue the class"));
     m_discard->show();

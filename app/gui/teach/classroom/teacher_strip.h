@@ -1,9 +1,10 @@
 #pragma once
 
-#include "classroom/saved_class.h"
 #include "gui/kit/widgets/notice_strip.h"
 
 namespace halab::app {
+
+struct InterruptedClass;
 
 /// A bar at the top of the window from which the teacher returns to an open or interrupted class.
 class TeacherStrip : public NoticeStrip {
@@ -13,7 +14,7 @@ public:
     explicit TeacherStrip(QWidget* parent = nullptr);
 
     void showOpen(const QString& status);
-    void showInterrupted(const classroom::SavedClass& saved);
+    void showInterrupted(const InterruptedClass& interrupted);
 
 Q_SIGNALS:
     void showClassRequested();

@@ -32,7 +32,7 @@ WebBuildNotice::WebBuildNotice(QWidget* parent)
     buttons->addStretch(1);
     column->addLayout(buttons);
     connect(chooseArchive, &QPushButton::clicked, this, [this] {
-        chooseFile(this, {.title = tr("Choose the archive of the web app"), .filters = tr("Archives (*.tar.gz)")},
+        chooseFile(this, {.title = tr("Choose the archive of the web app"), .filters = tr("Archives (*.zip)")},
             [this](const QString& path) { setFolder(path); });
     });
     connect(choose, &QPushButton::clicked, this, [this] {

@@ -1,5 +1,6 @@
 #include "gui/teach/present/caption_panel.h"
 
+#include "classroom/vote_bars.h"
 #include "common/plain_text.h"
 #include "gui/kit/theme/shapes.h"
 #include "gui/kit/theme/theme.h"
@@ -22,21 +23,6 @@ constexpr qreal captionPanelHeightMin = 7, captionCornerWidth = 4.6, captionBadg
 const QColor captionGround(0x10, 0x24, 0x38), captionInk(0xff, 0xff, 0xff), captionLeadInk(0xb4, 0xcf, 0xec),
     captionCorrectInk(0x8c, 0xe9, 0xb0);
 
-/// Returns the most frequent numbers that the students gave, in ascending order.
-QList<SceneTexts::Choice> votedNumbers(const SceneFrame& frame)
-{
-    constexpr int numbersMax = 8;
-    QList<SceneTexts::Choice> out;
-    for (auto vote = frame.votes.cbegin(); vote != frame.votes.cend(); ++vote)
-        out.append({.letter = {}, .text = vote.key(), .votes = vote.value()});
-    std::ranges::stable_sort(out, std::ranges::greater(), &SceneTexts::Choice::votes);
-    out = out.mid(0, numbersMax);
-    std::ranges::sort(out, {}, [](const SceneTexts::Choice& choice) { return choice.text.toDouble(); });
-    for (auto& choice : out)
-        choice.text += frame.scene.question.isTime ? QStringLiteral(" s") : QString();
-    return out;
-}
-
 } // namespace
 
 SceneTexts sceneTextsOf(const SceneFrame& frame)
@@ -44,18 +30,20 @@ SceneTexts sceneTextsOf(const SceneFrame& frame)
     const auto& scene = frame.scene;
     const auto plain = [](const std::string& text) { return keepFlagsAndUnitsIntact(labTextAsLine(text)); };
     SceneTexts out{.lead = plain(scene.lead), .caption = plain(scene.caption), .details = plain(scene.details)};
-    const bool isAsked = scene.kind == lab::Scene::Kind::Question;
-    if (isAsked && scene.question.isNumber)
-        out.choices = votedNumbers(frame);
+    const auto& question = frame.question();
+    if (frame.outcome >= 0)
+        out = {.caption = plain(question.prompt), .details = plain(question.reason)};
+    std::map<std::string, int> tally;
+    for (auto vote = frame.votes.cbegin(); vote != frame.votes.cend(); ++vote)
+        tally[vote.key().toStdString()] = vote.value();
+    const bool showsAll = scene.kind == lab::Scene::Kind::Question || frame.outcome >= 0;
     char16_t letter = u'A';
-    for (const auto& choice : scene.question.choices) {
-        const auto id = sanitizeLine(choice.id), text = sanitizeLine(choice.text);
-        const int votes = frame.votes.value(id) + (id == text ? 0 : frame.votes.value(text));
-        if (isAsked || choice.isCorrect)
-            out.choices.append({.letter = scene.question.isNumber ? QString() : QString(QChar(letter)),
-                .text = text,
-                .votes = frame.votes.isEmpty() ? -1 : votes,
-                .isCorrect = choice.isCorrect});
+    for (const auto& bar : classroom::groupVotes(makePollQuestion(question), tally)) {
+        if (showsAll || bar.isRight)
+            out.choices.append({.letter = question.isNumber ? QString() : QString(QChar(letter)),
+                .text = sanitizeLine(bar.label),
+                .votes = tally.empty() ? -1 : bar.count,
+                .isCorrect = bar.isRight});
         ++letter;
     }
     return out;

@@ -17,7 +17,7 @@ struct SceneTexts {
     };
 
     QString lead = {}, caption = {}, details = {};
-    QList<Choice> choices = {}; ///< Once a question is answered, only the correct ones.
+    QList<Choice> choices = {}; ///< In the scene of an answer, only the correct ones.
 };
 
 SceneTexts sceneTextsOf(const SceneFrame& frame);

@@ -17,10 +17,7 @@ constexpr qreal cardHeaderHeight = 2.6, cardPadding = 0.9, lineHeight = 1.45, id
 
 const lab::NodeView* nodeOf(const lab::SnapshotPtr& snapshot, const QString& name)
 {
-    if (!snapshot)
-        return nullptr;
-    const auto found = std::ranges::find(snapshot->nodes, name.toStdString(), &lab::NodeView::name);
-    return found == snapshot->nodes.end() ? nullptr : &*found;
+    return snapshot ? snapshot->node(name.toStdString()) : nullptr;
 }
 
 } // namespace

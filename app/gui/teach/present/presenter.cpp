@@ -1,4 +1,5 @@
-// The part of Presenter that handles the teacher's input. presenter_lab.cpp handles updates from the lab.
+// The part of Presenter that handles the teacher's input. presenter_lab.cpp handles updates from the lab, and
+// presenter_votes.cpp the votes.
 
 #include "gui/teach/present/presenter.h"
 
@@ -10,7 +11,6 @@
 #include <QKeyEvent>
 
 #include <algorithm>
-#include <span>
 #include <utility>
 
 namespace halab::app {
@@ -105,12 +105,6 @@ void Presenter::setRoomNotice(const RoomNotice& notice)
         Q_EMIT frameChanged();
 }
 
-bool Presenter::isVoteOpen() const
-{
-    return !m_isFinished && !talkPage() && shown() && shown()->scene.kind == lab::Scene::Kind::Question &&
-        !isRunning() && !m_votes.contains(sanitizeLine(shown()->scene.question.id));
-}
-
 std::vector<MovingGlyph> Presenter::visibleMessages() const
 {
     return shown() && !isRunning() ? shown()->messages : m_messages;
@@ -134,6 +128,9 @@ bool Presenter::isOver() const { return (talkPage() || isDemoOver()) && (!m_talk
 
 void Presenter::emitAllChanged()
 {
+    if (shown() && !m_return)
+        for (const auto& question : answeredQuestionsOf(shown()->scene))
+            m_answeredQuestions << sanitizeLine(question.id);
     Q_EMIT frameChanged();
     Q_EMIT sceneChanged();
 }
@@ -142,7 +139,7 @@ void Presenter::next()
 {
     if (m_isBlack)
         return toggleBlack();
-    if (!shown() || m_return || isOver() || advanceTalk() || revealVotes())
+    if (!shown() || m_return || isOver() || advanceTalk() || revealVotes() || revealOutcome())
         return;
     if (!isAtEnd())
         return goTo(m_shownIndex + 1);
@@ -169,27 +166,6 @@ bool Presenter::advanceTalk()
     return true;
 }
 
-/// Shows how the class has answered the current question, in a copy of its scene. Returns false if there is nothing
-/// new to show.
-bool Presenter::revealVotes()
-{
-    const auto question = sanitizeLine(shown()->scene.question.id);
-    if (!isVoteOpen() || !m_voteProvider)
-        return false;
-    const auto votes = m_voteProvider(question);
-    if (votes.isEmpty())
-        return false;
-    m_votes[question] = votes;
-    m_frames.insert(m_shownIndex + 1, SceneFrame(*shown()));
-    for (auto& later : std::span(m_frames).subspan(std::size_t(m_shownIndex) + 1))
-        if (later.scene.question.id == shown()->scene.question.id)
-            later.votes = votes;
-    m_firstFrameOfPause += int(m_firstFrameOfPause > m_shownIndex);
-    m_firstLiveFrame += int(m_firstLiveFrame > m_shownIndex);
-    goTo(m_shownIndex + 1);
-    return true;
-}
-
 /// Lets a lab on real sockets run faster until its next scene. A simulated one is as fast as it can be.
 void Presenter::speedUp()
 {
@@ -203,8 +179,10 @@ void Presenter::speedUp()
 
 void Presenter::back()
 {
-    if (!m_talk || m_return || (!talkPage() && m_shownIndex > 0))
-        return goTo(m_shownIndex - 1);
+    if (!m_talk || m_return || (!talkPage() && m_shownIndex > 0)) {
+        goTo(m_shownIndex - 1);
+        return reopenVote();
+    }
     m_talk->back();
     emitAllChanged();
 }

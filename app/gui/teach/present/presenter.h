@@ -6,9 +6,11 @@
 
 #include "gui/teach/present/lesson.h"
 #include "gui/teach/present/scene_frame.h"
+#include "gui/teach/present/talk_position.h"
 
 #include <QElapsedTimer>
 #include <QObject>
+#include <QSet>
 
 #include <functional>
 #include <optional>
@@ -34,8 +36,9 @@ public:
     /// not hosting a class.
     using VoteProvider = std::function<QMap<QString, int>(const QString& question)>;
     void setVoteProvider(VoteProvider votes) { m_voteProvider = std::move(votes); }
-    /// Returns true if a question is shown whose votes have not been revealed.
+    /// Returns true if a question is shown whose votes and answer have not been revealed.
     bool isVoteOpen() const;
+    const RevealedVotes& revealedVotes() const { return m_votes; }
     /// Adds `notice` to visibleFrame(), until it is replaced.
     void setRoomNotice(const RoomNotice& notice);
 
@@ -51,6 +54,7 @@ public:
 
     /// Shows the next scene, and lets the lab run to it if necessary. If the screen is black, only turns it back on.
     void next();
+    /// Shows the previous scene. Going back from a question's votes reopens it, unless its answer has been shown.
     void back();
     void goTo(int index);
     /// Calls `onReady` once the lab is in the state of the shown scene, so that a fault starts there. For an earlier
@@ -61,6 +65,10 @@ public:
     bool isImprovising() const;
     /// Goes on from the last scripted one of `shownFrames`, which an earlier presentation of this lab has shown.
     void resumeAfter(QList<SceneFrame> shownFrames);
+    /// Takes the lab to the scene of `position` once it has started. An earlier process has shown that scene.
+    void resumeAt(const TalkPosition& position) { m_resumeTarget = position; }
+    /// Returns true if the demo shows a scene of its script, and is not on its way to another one.
+    bool isAtScriptedScene() const;
     void replayLastMessage(); ///< Replays the last message in slow motion.
     void toggleBlack();
     /// Makes everything on the projector larger (positive) or smaller (negative). 0 restores the default size.
@@ -106,12 +114,14 @@ Q_SIGNALS:
     void endRequested();
 
 private:
-    /// The lab is being played again up to the last frame, which stays on the projector meanwhile.
+    /// The lab is being played again up to `target`. The last frame stays on the projector meanwhile.
     struct Return {
+        SceneFrame target;
         std::function<void()> onReady;
     };
 
-    void beginReturn(std::function<void()> onReady);
+    void beginReturn(const SceneFrame& target, std::function<void()> onReady);
+    void beginResume();
     void continueReturn();
     bool isAtEnd() const { return m_shownIndex + 1 >= m_frames.size(); }
     bool isDemoOver() const;
@@ -128,6 +138,9 @@ private:
     SceneFrame buildFrame(const lab::Scene& scene) const;
     void requestChart(const SceneFrame& frame);
     bool revealVotes();
+    bool revealOutcome();
+    void insertCopyOfShown();
+    void reopenVote();
     void speedUp();
     QString runningText() const;
     void emitAllChanged();
@@ -148,9 +161,11 @@ private:
     int m_firstLiveFrame = 0;
     int m_firstFrameOfPause = 0; ///< The index of the first frame that the lab's latest pause has added.
     std::optional<Return> m_return;
+    std::optional<TalkPosition> m_resumeTarget; ///< Set by resumeAt() until the lab has its first scene.
     std::string m_latestEventCaption; ///< Empty if nothing has happened since the latest scene.
     std::uint64_t m_lastSceneNumber = 0; ///< In the current run.
-    QMap<QString, QMap<QString, int>> m_votes; ///< The votes that have been shown, by question.
+    RevealedVotes m_votes;
+    QSet<QString> m_answeredQuestions; ///< Those whose answer the audience has seen.
     lab::SnapshotPtr m_liveSnapshot;
     std::vector<MovingGlyph> m_messages;
     std::optional<int> m_engineStep; ///< The step of the engine's latest snapshot in this run.

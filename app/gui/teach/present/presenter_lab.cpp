@@ -26,6 +26,7 @@ void Presenter::onOpened()
         m_lesson = readLesson(m_controller.options().labFolder, m_controller.options().timing);
         m_frames.clear();
         m_votes.clear();
+        m_answeredQuestions.clear();
         m_return.reset();
         m_shownIndex = -1;
         m_isBlack = m_isBlack && talkPage();
@@ -91,6 +92,7 @@ void Presenter::onSnapshot(const lab::SnapshotPtr& snapshot)
             auto settled = buildFrame(frame.scene);
             settled.chart = std::move(frame.chart);
             settled.votes = std::move(frame.votes);
+            settled.outcome = frame.outcome;
             frame = std::move(settled);
         }
     }
@@ -136,6 +138,7 @@ void Presenter::addNewScenes()
         m_controller.setPaused(true);
     if (const double normalSpeed = std::exchange(m_normalSpeed, 0); normalSpeed > 0)
         m_controller.setSpeed(normalSpeed);
+    beginResume();
     emitAllChanged();
 }
 

@@ -40,7 +40,7 @@ void Presenter::prepareForFault(std::function<void()> onReady)
         return;
     const bool isPresent = !shown() || (m_isAdvancing ? isAtEnd() : m_shownIndex >= m_firstFrameOfPause);
     if (!isPresent && isScriptedFrame(*shown()) && m_controller.canControlTime())
-        return beginReturn(std::move(onReady));
+        return beginReturn(*shown(), std::move(onReady));
     if (!isPresent)
         goTo(int(m_frames.size()) - 1);
     onReady();
@@ -51,7 +51,7 @@ void Presenter::returnToScript()
     if (!isImprovising())
         return;
     m_shownIndex = int(m_frames.rend() - std::find_if(m_frames.rbegin(), m_frames.rend(), isScriptedFrame)) - 1;
-    beginReturn([] {});
+    beginReturn(*shown(), [] {});
 }
 
 void Presenter::resumeAfter(QList<SceneFrame> shownFrames)
@@ -62,30 +62,49 @@ void Presenter::resumeAfter(QList<SceneFrame> shownFrames)
         return;
     m_frames = std::move(shownFrames);
     m_shownIndex = int(m_frames.size()) - 1;
-    beginReturn([] {});
+    beginReturn(*shown(), [] {});
 }
 
-void Presenter::beginReturn(std::function<void()> onReady)
+void Presenter::beginResume()
 {
+    const auto target = std::exchange(m_resumeTarget, std::nullopt);
+    if (!target || talkPage() || !m_controller.canControlTime() || endsReturnTo(target->scene, m_frames.first().scene))
+        return;
+    m_frames = {m_frames.first(), m_frames.first()}; // the target will replace the second one
+    m_shownIndex = 1;
+    SceneFrame frame{{.scene = target->scene}};
+    frame.votes = target->votes.value(sanitizeLine(frame.scene.question.id));
+    beginReturn(frame, [] {});
+    m_votes = target->votes;
+}
+
+bool Presenter::isAtScriptedScene() const
+{
+    return !talkPage() && !m_return && !m_resumeTarget && shown() && isScriptedFrame(*shown());
+}
+
+void Presenter::beginReturn(const SceneFrame& target, std::function<void()> onReady)
+{
+    m_return = Return{.target = target, .onReady = std::move(onReady)};
     m_frames.resize(m_shownIndex + 1);
     m_firstLiveFrame = int(m_frames.size());
     m_votes.clear(); // the questions of the dropped frames will be asked again
+    m_answeredQuestions.clear();
     for (const auto& frame : std::as_const(m_frames))
         if (!frame.votes.isEmpty())
-            m_votes[sanitizeLine(frame.scene.question.id)] = frame.votes;
-    m_return = Return{std::move(onReady)};
+            m_votes[sanitizeLine(frame.question().id)] = frame.votes;
     m_isRestarting = true;
-    m_controller.returnDemoTo(m_frames.last().scene.step);
+    m_controller.returnDemoTo(m_return->target.scene.step);
     emitAllChanged();
 }
 
-/// Passes over the new scenes that come before the last frame's, and replaces that frame once the lab has reached it.
+/// Passes over the new scenes that come before the target, and replaces the last frame once the lab has reached it.
 void Presenter::continueReturn()
 {
     if (m_isRestarting) // these are scenes of the old run
         return;
     for (const auto& scene : *m_liveSnapshot->scenes) {
-        if (scene.number > m_lastSceneNumber && endsReturnTo(m_frames.last().scene, scene))
+        if (scene.number > m_lastSceneNumber && endsReturnTo(m_return->target.scene, scene))
             break;
         m_lastSceneNumber = std::max(m_lastSceneNumber, scene.number);
     }
@@ -93,16 +112,15 @@ void Presenter::continueReturn()
         speedUp();
         return m_controller.continueDemo(m_lastSceneNumber);
     }
-    const auto finished = std::exchange(m_return, std::nullopt);
-    const auto replaced = m_frames.takeLast();
+    const auto [replaced, onReady] = *std::exchange(m_return, std::nullopt);
+    m_frames.removeLast();
     addNewScenes();
     if (auto& frame = m_frames[m_shownIndex];
-        !replaced.votes.isEmpty() && frame.scene.question.id == replaced.scene.question.id) {
+        !replaced.votes.isEmpty() && frame.question().id == replaced.question().id) {
         frame.votes = replaced.votes;
         emitAllChanged();
     }
-    if (finished)
-        finished->onReady();
+    onReady();
 }
 
 } // namespace halab::app

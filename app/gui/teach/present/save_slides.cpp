@@ -3,7 +3,7 @@
 #include "cli/lab_play.h"
 #include "cli/slides_request.h"
 #include "common/language.h"
-#include "common/output_file.h"
+#include "common/output/output_file.h"
 #include "common/terminal.h"
 #include "gui/kit/platform/async.h"
 #include "gui/kit/platform/engine_thread.h"

@@ -1,11 +1,38 @@
 #include "gui/teach/present/scene_frame.h"
 
+#include "common/plain_text.h"
 #include "gui/views/sequence/story_rows.h"
 
 #include <algorithm>
 #include <utility>
 
 namespace halab::app {
+
+std::vector<lab::SceneQuestion> answeredQuestionsOf(const lab::Scene& scene)
+{
+    auto out = scene.outcomes;
+    if (std::ranges::any_of(scene.question.choices, &lab::SceneQuestion::Choice::isCorrect))
+        out.insert(out.begin(), scene.question);
+    return out;
+}
+
+classroom::PollQuestion makePollQuestion(const lab::SceneQuestion& question)
+{
+    classroom::PollQuestion out{.id = question.id,
+        .prompt = labTextAsLine(question.prompt).toStdString(),
+        .unit = question.isTime ? "s" : "",
+        .min = question.min,
+        .max = question.max,
+        .isWholeNumber = question.isCount,
+        .reason = labTextAsLine(question.reason).toStdString()};
+    for (const auto& choice : question.choices) {
+        if (!question.isNumber)
+            out.choices.push_back({.id = choice.id, .text = sanitizeLine(choice.text).toStdString()});
+        if (choice.isCorrect)
+            out.rightAnswers.push_back(question.isNumber ? classroom::normalizeVotedNumber(choice.id) : choice.id);
+    }
+    return out;
+}
 
 Lanes makeSceneStoryLanes(const SceneStory& story, const lab::Snapshot& snapshot)
 {

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "classroom/audience.h"
 #include "common/demo/played_scene.h"
 #include "common/talk/talk.h"
 #include "gui/session/message_animator.h"
@@ -25,12 +26,25 @@ struct RoomNotice {
 struct SceneFrame : PlayedScene {
     std::vector<MovingGlyph> messages = {}; ///< Messages that are frozen in flight.
     Lanes lanes = {}; ///< For a scene that shows the story, samples or pods.
-    /// How many students gave each answer, by a choice's ID or text, or by a number. Empty if no votes are shown.
+    /// How many students gave each answer, by a choice's ID or by a number. Empty if no votes are shown.
     QMap<QString, int> votes = {};
     RoomNotice room = {};
     TalkAssignment assignment = {}; ///< For a talk's page "Your turn".
     bool invitesAudience = false; ///< For a talk's page that shows how to join.
+    /// For a copy of a scene that compares the votes on a prediction with its outcome: the index in Scene::outcomes.
+    int outcome = -1;
+
+    /// Returns the question that `votes` belong to.
+    const lab::SceneQuestion& question() const
+    {
+        return outcome < 0 ? scene.question : scene.outcomes.at(std::size_t(outcome));
+    }
 };
+
+/// Returns the questions whose answers `scene` reveals.
+std::vector<lab::SceneQuestion> answeredQuestionsOf(const lab::Scene& scene);
+/// Returns `question` as the audience votes on it, in plain text and without its lab.
+classroom::PollQuestion makePollQuestion(const lab::SceneQuestion& question);
 
 /// Returns the timeline of `story`, which ends at the time of `snapshot`.
 Lanes makeSceneStoryLanes(const SceneStory& story, const lab::Snapshot& snapshot);

@@ -61,13 +61,14 @@ void SceneView::showFrame(const SceneFrame& frame)
     const auto& scene = frame.scene;
     m_subject = scene.subject;
     const bool isTitle = m_subject == lab::SceneSubject::Title;
-    m_isVoteScene = scene.kind == lab::Scene::Kind::Question && (isTitle || !frame.votes.isEmpty());
+    m_isVoteScene =
+        frame.outcome >= 0 || (scene.kind == lab::Scene::Kind::Question && (isTitle || !frame.votes.isEmpty()));
     const bool hasLargeStatus = isTitle && !m_isVoteScene;
     auto texts = sceneTextsOf(frame);
     if (!hasLargeStatus)
         texts.details = (texts.details + u' ' + frame.room.status.join(QStringLiteral(" · "))).trimmed();
     m_caption->setTexts(texts);
-    if (isTitle)
+    if (isTitle && frame.outcome < 0)
         texts.lead = (labTextAsLine(scene.headline) + u' ' + texts.lead).trimmed();
     m_board->setTexts(texts);
     m_text->showScene(frame, hasLargeStatus ? frame.room.status : QStringList());

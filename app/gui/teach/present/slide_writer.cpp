@@ -52,22 +52,6 @@ SlideWriter::~SlideWriter()
     Theme::instance().apply(m_userTheme);
 }
 
-/// Loads the notes of a part that begins, and bookmarks it. The slides of a single lab get a bookmark for each step.
-void SlideWriter::enterSlide(const Slide& slide)
-{
-    const auto* previous = m_page > 0 ? &m_slides.at(m_page - 1) : nullptr;
-    const auto& steps = slide.frame.snapshot->guide.steps;
-    const int step = slide.frame.scene.step;
-    if (!previous || previous->part != slide.part) {
-        const auto& part = m_talk.parts[slide.part];
-        m_bookmarks.append({.title = sanitizeLine(part.title), .page = m_page});
-        if (m_hasNotes && !part.labFolder.empty())
-            m_notes = LessonNotes::load(readLesson(part.labFolder, part.timing));
-    } else if (m_talk.parts.size() == 1 && step > std::max(0, previous->frame.scene.step) && step < int(steps.size())) {
-        m_bookmarks.append({.title = labTextAsLine(steps[std::size_t(step)].title), .page = m_page});
-    }
-}
-
 void SlideWriter::beginPage(const QSizeF& size)
 {
     m_pdf.setPageSize(QPageSize(size / m_pdf.resolution(), QPageSize::Inch, {}, QPageSize::ExactMatch));
@@ -83,7 +67,9 @@ bool SlideWriter::advance()
     if (m_page == m_slides.size())
         return false;
     const auto& slide = m_slides.at(m_page);
-    enterSlide(slide);
+    const auto& part = m_talk.parts[slide.part];
+    if (m_hasNotes && !part.labFolder.empty() && (m_page == 0 || m_slides.at(m_page - 1).part != slide.part))
+        m_notes = LessonNotes::load(readLesson(part.labFolder, part.timing));
     QTextDocument notes;
     QSizeF size = m_view->size();
     if (m_hasNotes) {
@@ -112,7 +98,7 @@ QString SlideWriter::unprintable() const { return unprintableCodePoints(m_painte
 QByteArray SlideWriter::finish()
 {
     m_painter.end();
-    return addPdfBookmarks(m_buffer.data(), m_bookmarks);
+    return m_buffer.data();
 }
 
 } // namespace halab::app

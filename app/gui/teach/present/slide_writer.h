@@ -1,7 +1,6 @@
 #pragma once
 
 #include "gui/kit/theme/theme.h"
-#include "gui/learn/report/pdf_bookmarks.h"
 #include "gui/teach/present/lesson_notes.h"
 #include "gui/teach/present/talk_recorder.h"
 
@@ -15,7 +14,7 @@ namespace halab::app {
 
 class SceneView;
 
-/// Draws the slides of a talk into a PDF with bookmarks, page by page. Use it on the GUI thread. The application has
+/// Draws the slides of a talk into a PDF, page by page. Use it on the GUI thread. The application has
 /// the projector's light colours while it exists.
 class SlideWriter {
 public:
@@ -33,7 +32,6 @@ public:
     QByteArray finish();
 
 private:
-    void enterSlide(const Slide& slide);
     void beginPage(const QSizeF& size);
 
     Talk m_talk;
@@ -46,7 +44,6 @@ private:
     QPainter m_painter;
     qsizetype m_page = 0;
     LessonNotes m_notes; ///< Of the current part.
-    QList<PdfBookmark> m_bookmarks;
     QString m_paintedText;
 };
 

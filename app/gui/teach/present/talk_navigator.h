@@ -2,8 +2,11 @@
 
 #include "common/talk/talk.h"
 #include "gui/teach/present/scene_frame.h"
+#include "gui/teach/present/talk_position.h"
 
 #include <QObject>
+
+#include <optional>
 
 namespace halab::app {
 
@@ -15,8 +18,10 @@ class TalkNavigator : public QObject {
 public:
     explicit TalkNavigator(Talk talk);
 
-    /// Keeps the scenes of the demo that has ended, shows the card after them, and requests the next lab. The first
-    /// call starts the talk. Does nothing if no part is left.
+    /// Starts the talk at `place`, or at its beginning, and requests its next lab.
+    void start(const std::optional<TalkPlace>& place);
+    /// Keeps the scenes of the demo that has ended, shows the card after them, and requests the next lab. Does nothing
+    /// if no part is left.
     void continueAfter(const QList<SceneFrame>& finishedDemo);
     /// Called when the lab of labRequested() opens. Until then, the last page stays.
     void onLabOpening() { m_isLabOpen = true; }
@@ -27,6 +32,9 @@ public:
 
     /// Returns the page that covers the lab, or nullptr if the lab is shown.
     const SceneFrame* page() const { return m_index < m_pages.size() ? &m_pages[m_index] : nullptr; }
+    const Talk& talk() const { return m_talk; }
+    /// Returns the place of the current card or demo, or std::nullopt on a scene of a demo that has ended.
+    std::optional<TalkPlace> place() const;
     bool hasPages() const { return !m_pages.isEmpty(); } ///< Returns false for the demo of a single lab.
     /// Returns the scene after the current page, or after the demo if the lab is shown. Returns nullptr if the lab or
     /// the end comes next.
@@ -41,11 +49,15 @@ Q_SIGNALS:
     void labRequested();
 
 private:
+    /// Adds the cards up to the next lab, and makes that the labPart().
+    void addCards();
+
     Talk m_talk;
     std::size_t m_nextPart = 0;
     const TalkPart* m_labPart = nullptr;
     bool m_isLabOpen = false;
     QList<SceneFrame> m_pages;
+    QMap<qsizetype, TalkPlace> m_cardPlaces; ///< By index in `m_pages`.
     qsizetype m_index = 0;
 };
 

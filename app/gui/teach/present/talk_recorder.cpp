@@ -22,7 +22,7 @@ bool TalkRecorder::advance()
         return true;
     if (m_talk.parts.size() > 1)
         status.error().message = part.title + ": " + status.error().message;
-    m_slides = tl::unexpected(status.error());
+    m_slides = std::unexpected(status.error());
     m_demo.reset();
     return false;
 }

@@ -1,5 +1,6 @@
 #include "gui/teach/present/vote_board.h"
 
+#include "gui/kit/theme/shapes.h"
 #include "gui/kit/theme/theme.h"
 #include "gui/kit/widgets/text/display_text.h"
 
@@ -81,19 +82,24 @@ VoteBoard::Layout VoteBoard::layOut(qreal em) const
     return out;
 }
 
-void VoteBoard::paintBar(QPainter& painter, const QRectF& label, int votes, qreal em) const
+void VoteBoard::paintBar(QPainter& painter, const QRectF& label, const SceneTexts::Choice& choice, qreal em) const
 {
-    constexpr qreal numberWidthEm = 2.8, barHeightEm = 1.15;
+    const int votes = choice.votes;
+    constexpr qreal numberWidthEm = 4, barHeightEm = 1.15;
     const auto& colors = Theme::instance().colors();
     const int most = std::max(1, std::ranges::max(m_texts.choices, {}, &SceneTexts::Choice::votes).votes);
     const qreal left = label.right() + em, room = width() - m_reservedWidth - left - numberWidthEm * em;
     const QRectF bar(left, label.center().y() - barHeightEm * em / 2, room * votes / most, barHeightEm * em);
     painter.setPen(Qt::NoPen);
-    painter.setBrush(colors.accent);
+    painter.setBrush(choice.isCorrect ? colors.ok : colors.accent);
     painter.drawRoundedRect(bar, em / 5, em / 5);
     painter.setPen(colors.text);
+    QRectF number;
     painter.drawText(QRectF(bar.right() + (votes > 0 ? em / 2 : 0), label.top(), numberWidthEm * em, label.height()),
-        Qt::AlignLeft | Qt::AlignVCenter, QString::number(votes));
+        Qt::AlignLeft | Qt::AlignVCenter, QString::number(votes), &number);
+    if (choice.isCorrect)
+        drawSymbol(
+            painter, QRectF(number.right() + em / 3, label.center().y() - em / 2, em, em), Symbol::Check, colors.ok);
 }
 
 void VoteBoard::paintEvent(QPaintEvent* /*event*/)
@@ -118,7 +124,7 @@ void VoteBoard::paintEvent(QPaintEvent* /*event*/)
         const auto& choice = m_texts.choices[i];
         painter.drawText(layout.choices[i], boardTextFlags, boardLabelOf(choice));
         if (choice.votes >= 0)
-            paintBar(painter, layout.choices[i], choice.votes, layout.em);
+            paintBar(painter, layout.choices[i], choice, layout.em);
     }
 }
 

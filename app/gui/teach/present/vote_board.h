@@ -28,7 +28,7 @@ private:
     };
 
     Layout layOut(qreal em) const;
-    void paintBar(QPainter& painter, const QRectF& label, int votes, qreal em) const;
+    void paintBar(QPainter& painter, const QRectF& label, const SceneTexts::Choice& choice, qreal em) const;
 
     SceneTexts m_texts;
     qreal m_fontPixels = 1;

@@ -4,6 +4,7 @@
 #include "common/node_state/scrape_history.h"
 #include "gui/kit/widgets/text/display_text.h"
 #include "host/vocabulary.h"
+#include "tracking/event_fields.h"
 #include "tsdb/replicas.h"
 
 #include <algorithm>
@@ -61,7 +62,7 @@ void SampleHistory::add(const Event& event)
     if (event.kind == kind::nodeStopped || event.kind == kind::nodeKilled || event.kind == kind::nodeWiped)
         appendBounded(m_nodeEvents, {event.node, event.kind}, event.at);
     else if (event.kind.starts_with("remote_write.") && event.field("newest_ms"))
-        appendBounded(m_writes, {event.fieldText("from"), event.node},
+        appendBounded(m_writes, {field::from(event), event.node},
             Write{.at = event.at,
                 .oldestMs = event.fieldInteger("oldest_ms"),
                 .newestMs = event.fieldInteger("newest_ms"),
@@ -183,8 +184,8 @@ Lanes SampleHistory::lanes(const lab::Snapshot& snapshot, const ScrapeHistory& s
         std::ranges::any_of(out.rows, [](const Lane& lane) { return std::ssize(lane.samples) > sampleAxisMax; });
     for (const auto& [name, stored] : stores) {
         addStoreRow(sanitizeLine(name), stored.marks);
-        const auto store = std::ranges::find(snapshot.nodes, name, &lab::NodeView::name);
-        if (store != snapshot.nodes.end() && store->mergesReplicas)
+        const auto* store = snapshot.node(name);
+        if (store != nullptr && store->mergesReplicas)
             addStoreRow(tr("merged series"), mergeMarks(stored, isTruncated));
     }
 

@@ -1,12 +1,12 @@
 #include "gui/views/sequence/sequence_items.h"
 
 #include "explain/evidence.h"
-#include "explain/reload_survivors.h"
 #include "gui/kit/widgets/text/display_text.h"
 #include "gui/session/event_text.h"
 #include "host/vocabulary.h"
 #include "lab/words/event_text.h"
 #include "lab/words/story_block.h"
+#include "tracking/event_fields.h"
 
 #include <QCoreApplication>
 
@@ -21,15 +21,17 @@ using Kind = SequenceItem::Kind;
 /// The maximum number of steps to follow from a trace event back through the events that caused it.
 constexpr int ancestorsMax = 64;
 
+constexpr std::size_t dropsPerCleanup = 2000;
+
 struct LaneText {
     Q_DECLARE_TR_FUNCTIONS(SequenceItems)
 };
 
-std::string pendingKey(const Event& event) { return "pending\n" + event.node + '\n' + event.fieldText("fingerprint"); }
+std::string pendingKey(const Event& event) { return "pending\n" + event.node + '\n' + field::fingerprint(event); }
 
 std::string linkKey(const Event& event)
 {
-    const auto [a, b] = std::minmax({event.fieldText("from"), event.fieldText("to")});
+    const auto [a, b] = std::minmax({field::from(event), field::to(event)});
     return "link\n" + a + '\n' + b;
 }
 
@@ -47,9 +49,9 @@ bool isProbe(const std::string& message)
 /// the label of the step's story.
 QString decisionText(const Event& event, const std::optional<Event>& flush)
 {
-    const bool isAfterWait = event.fieldInteger("position") > 0 && event.reason == reason::firstNotification;
-    return isAfterWait && event.fieldText("outcome") == "sent" ? LaneText::tr("sent: no log entry found")
-                                                               : sanitizeLine(lab::decisionLabel(event, flush));
+    const bool isAfterWait = field::position(event) > 0 && event.reason == reason::firstNotification;
+    return isAfterWait && field::wasSent(event) ? LaneText::tr("sent: no log entry found")
+                                                : sanitizeLine(lab::decisionLabel(event, flush));
 }
 
 } // namespace
@@ -102,7 +104,7 @@ const std::map<std::string_view, SequenceItems::Handler>& SequenceItems::handler
 
 void SequenceItems::clear()
 {
-    m_deliveries.clear();
+    m_model = {};
     m_items.clear();
     m_droppedCount = 0;
     m_openItems.clear();
@@ -121,7 +123,7 @@ void SequenceItems::add(const Event& event)
         if (m_causeByEvent.size() > 2 * itemsMax)
             m_causeByEvent.erase(m_causeByEvent.begin());
     }
-    m_deliveryContext = m_deliveries.onEvent(event);
+    m_deliveryContext = m_model.add(event).pipeline;
     const auto found = handlersByEventKind().find(event.kind);
     (this->*(found == handlersByEventKind().end() ? &SequenceItems::addPoint : found->second))(event);
 }
@@ -129,9 +131,9 @@ void SequenceItems::add(const Event& event)
 SequenceItem& SequenceItems::append(const Event& event, Kind kind)
 {
     if (m_items.size() >= itemsMax) {
-        m_indexByEvent.erase(m_items.front().event);
         m_items.pop_front();
-        ++m_droppedCount;
+        if (++m_droppedCount % dropsPerCleanup == 0)
+            forgetDroppedItems();
     }
     m_indexByEvent[event.id] = m_droppedCount + m_items.size();
     auto& item = m_items.emplace_back();
@@ -142,6 +144,17 @@ SequenceItem& SequenceItems::append(const Event& event, Kind kind)
     item.isInferred = explain::isInferred(event);
     item.passesFilter = m_filter(event);
     return item;
+}
+
+/// Erases what refers to the items that were dropped from the front.
+void SequenceItems::forgetDroppedItems()
+{
+    const auto isDropped = [this](const auto& entry) { return entry.second < m_droppedCount; };
+    std::erase_if(m_indexByEvent, isDropped);
+    std::erase_if(m_openItems, isDropped);
+    std::erase_if(m_lastArrival, [this](const auto& entry) { return entry.second < m_items.front().from; });
+    m_gossipInFlight.erase(m_gossipInFlight.begin(), m_gossipInFlight.lower_bound(m_droppedCount));
+    m_reportedLosses.clear();
 }
 
 SequenceItem* SequenceItems::itemAt(std::size_t index)
@@ -207,10 +220,10 @@ void SequenceItems::addScrape(const Event& event)
         return; // no later event refers to it, and in a large cluster scrapes would evict all other items
     auto& item = append(event, Kind::Message);
     item.passesFilter = true;
-    item.peer = event.fieldText("to");
+    item.peer = field::to(event);
     item.to = event.at;
     item.endEvent = event.id;
-    item.from = event.at - std::chrono::nanoseconds(std::int64_t(event.fieldNumber("duration") * 1e9));
+    item.from = event.at - field::duration(event);
     item.icon = failed ? Glyph::ScrapeFailed : Glyph::Scrape;
     item.colorName = QStringLiteral("scrape");
     item.isLost = failed;
@@ -220,10 +233,10 @@ void SequenceItems::addScrape(const Event& event)
 void SequenceItems::addAlertPost(const Event& event)
 {
     auto& item = append(event, Kind::Message);
-    item.peer = event.fieldText("to");
-    item.icon = event.fieldInteger("firing") > 0 ? Glyph::AlertFiring : Glyph::AlertResolved;
+    item.peer = field::to(event);
+    item.icon = field::firing(event) > 0 ? Glyph::AlertFiring : Glyph::AlertResolved;
     item.colorName = QStringLiteral("alert");
-    item.text = sanitizeLine(event.fieldText("alertname"));
+    item.text = sanitizeLine(field::alertName(event));
 }
 
 /// Handles a request forwarded by a load balancer: ends the incoming message and starts an identical outgoing one.
@@ -235,7 +248,7 @@ void SequenceItems::addForward(const Event& event)
     finishItem(incoming, event);
     const auto original = *incoming;
     auto& item = append(event, Kind::Message);
-    item.peer = event.fieldText("to");
+    item.peer = field::to(event);
     item.icon = original.icon;
     item.colorName = original.colorName;
     item.text = original.text;
@@ -251,8 +264,8 @@ void SequenceItems::addGossip(const Event& event)
     if (isProbe(messageType) && !m_filter(event))
         return; // probes are nine in ten events and not worth storing
     auto& item = append(event, Kind::Message);
-    item.peer = event.fieldText("to");
-    item.bytes = event.fieldInteger("bytes");
+    item.peer = field::to(event);
+    item.bytes = std::int64_t(field::bytes(event));
     item.icon = isLogEntry ? Glyph::LogEntry : isSilence ? Glyph::Silence : Glyph::Membership;
     item.colorName = QStringLiteral("gossip");
     item.text = isLogEntry ? LaneText::tr("log entry")
@@ -271,7 +284,7 @@ void SequenceItems::addGossipArrival(const Event& event)
     if (!sent)
         for (auto it = m_gossipInFlight.rbegin(); it != m_gossipInFlight.rend() && !sent; ++it) {
             auto* item = itemAt(*it);
-            if (item && item->node == event.fieldText("from") && item->peer == event.node &&
+            if (item && item->node == field::from(event) && item->peer == event.node &&
                 item->topic == event.fieldText("message"))
                 sent = item;
         }
@@ -325,12 +338,12 @@ void SequenceItems::addNotification(const Event& event)
 {
     finishItemStartedBy(m_deliveryContext.delivery->wait, event);
     auto& item = append(event, Kind::Message);
-    const auto status = event.fieldText("status");
-    item.peer = event.fieldText("to");
+    const auto status = field::status(event);
+    item.peer = field::to(event);
     item.icon = status == "resolved" ? Glyph::NotificationResolved : Glyph::NotificationFiring;
     item.colorName = QStringLiteral("notification");
     item.text = sanitizeLine(status);
-    item.topic = event.fieldText("group") + '\n' + status;
+    item.topic = field::group(event) + '\n' + status;
 }
 
 void SequenceItems::addNotificationArrival(const Event& event)
@@ -359,8 +372,8 @@ void SequenceItems::addPendingAlert(const Event& event)
     auto& item = append(event, Kind::Wait);
     item.colorName = QStringLiteral("pending");
     item.text = LaneText::tr("pending");
-    item.topic = event.fieldText("alertname");
-    item.fingerprint = event.fieldText("fingerprint");
+    item.topic = field::alertName(event);
+    item.fingerprint = field::fingerprint(event);
     markLastItemOpen(pendingKey(event));
 }
 
@@ -395,13 +408,11 @@ void SequenceItems::addDecision(const Event& event)
     finishItemStartedBy(m_deliveryContext.delivery->wait, event);
     auto& item = append(event, Kind::Decision);
     item.to = event.at;
-    item.isEmphasized = event.fieldText("outcome") == "sent";
-    item.colorName = item.isEmphasized           ? QStringLiteral("notification")
-        : event.fieldText("outcome") == "failed" ? QStringLiteral("alert")
-                                                 : QString();
-    item.icon = item.isEmphasized                ? Symbol::Check
-        : event.fieldText("outcome") == "failed" ? Symbol::Cross
-                                                 : Symbol::Minus;
+    item.isEmphasized = field::wasSent(event);
+    item.colorName = item.isEmphasized ? QStringLiteral("notification")
+        : field::hasFailed(event)      ? QStringLiteral("alert")
+                                       : QString();
+    item.icon = item.isEmphasized ? Symbol::Check : field::hasFailed(event) ? Symbol::Cross : Symbol::Minus;
     item.text = decisionText(event, m_deliveryContext.group->flush);
 }
 
@@ -436,7 +447,7 @@ void SequenceItems::addReload(const Event& event)
         if (wait.kind != Kind::Wait || !isZero(wait.to) || wait.node != event.node)
             continue;
         if (wait.fingerprint.empty() ||
-            (explain::listsReloadSurvivors(event) && !explain::survivesReload(event, wait.fingerprint)))
+            (field::fingerprints.isIn(event) && !m_model.alerts().isActiveOn(event.node, wait.fingerprint)))
             wait.to = event.at;
     }
 }
@@ -444,13 +455,13 @@ void SequenceItems::addReload(const Event& event)
 void SequenceItems::addLinkChange(const Event& event)
 {
     // A cut and its repair are each reported once per direction.
-    const auto direction = event.fieldText("from") + '\n' + event.fieldText("to");
+    const auto direction = field::from(event) + '\n' + field::to(event);
     const bool wasCut = findOpenItem(linkKey(event)) != nullptr;
     if (!event.fieldBool("cut")) {
         m_cutDirections.erase(direction);
-        if (wasCut && !m_cutDirections.contains(event.fieldText("to") + '\n' + event.fieldText("from")))
+        if (wasCut && !m_cutDirections.contains(field::to(event) + '\n' + field::from(event)))
             closeOpenItem(linkKey(event), event);
-        if (event.fieldText("state") == "bad")
+        if (field::state(event) == "bad")
             addPoint(event);
         return;
     }
@@ -458,8 +469,8 @@ void SequenceItems::addLinkChange(const Event& event)
     if (wasCut)
         return;
     auto& item = append(event, Kind::LinkCut);
-    item.node = event.fieldText("from");
-    item.peer = event.fieldText("to");
+    item.node = field::from(event);
+    item.peer = field::to(event);
     item.icon = Symbol::TornLink;
     item.colorName = QStringLiteral("alert");
     item.text = LaneText::tr("link %1", "cut by you").arg(briefEventText(event));
@@ -473,7 +484,7 @@ void SequenceItems::addPoint(const Event& event)
     const auto mark = runMarkOf(event);
     auto& item = append(event, Kind::Point);
     if (event.kind == kind::linkChanged)
-        item.node = event.fieldText("from");
+        item.node = field::from(event);
     item.to = event.at;
     item.text = sanitizeLine(eventSentence(event));
     if (mark) {

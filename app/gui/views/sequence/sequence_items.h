@@ -3,8 +3,8 @@
 // Builds the items of the sequence diagram from trace events, one event at a time. Each message, wait or downtime is
 // made by pairing its start event with its end event.
 
-#include "explain/delivery_tracker.h"
 #include "gui/views/sequence/sequence_item.h"
+#include "tracking/alerting_model.h"
 
 #include <deque>
 #include <functional>
@@ -53,6 +53,7 @@ private:
     void closeOpenItem(const std::string& key, const Event& event);
     /// Returns the item with this absolute index, or nullptr if it has been dropped.
     SequenceItem* itemAt(std::size_t index);
+    void forgetDroppedItems();
     /// Returns the sequence diagram item that represents the trace event `eventId`, or nullptr if there is none.
     SequenceItem* message(EventId eventId);
     /// Ends `item` at `event`. Does nothing if `item` is nullptr or has already ended.
@@ -87,9 +88,9 @@ private:
     void ignore(const Event&) { }
 
     EventPredicate m_filter;
-    explain::DeliveryTracker m_deliveries;
+    tracking::AlertingModel m_model;
     /// The group, delivery and attempt that the event being handled belongs to.
-    explain::DeliveryTracker::EventContext m_deliveryContext;
+    tracking::DeliveryTracker::EventContext m_deliveryContext;
     std::deque<SequenceItem> m_items;
     /// The number of items removed from the front of m_items. An item's absolute index is this number plus its position
     /// in m_items.

@@ -21,9 +21,9 @@ StoryBlockStyle storyBlockStyle(const lab::StoryBlock& block)
 {
     if (block.isFailed)
         return {"alert", Symbol::Cross};
-    if (block.notificationKind == explain::NotificationKind::FalseResolved)
+    if (block.notificationKind == tracking::NotificationKind::FalseResolved)
         return {"pending", Symbol::Warning};
-    if (block.notificationKind == explain::NotificationKind::Outdated)
+    if (block.notificationKind == tracking::NotificationKind::Outdated)
         return {"alert", Symbol::Clock};
     const auto envelope = block.isResolved ? Glyph::NotificationResolved : Glyph::NotificationFiring;
     switch (block.kind) {
@@ -75,7 +75,7 @@ StoryBlockStyle storyBlockStyle(const lab::StoryBlock& block)
         return {"gossip", Symbol::Circle}; // the diamond of gossip would read as a log entry
     case StoryBlockKind::Notification:
     case StoryBlockKind::Received:
-        return {explain::isUnwanted(block.notificationKind) ? "alert" : "notification", envelope};
+        return {tracking::isUnwanted(block.notificationKind) ? "alert" : "notification", envelope};
     case StoryBlockKind::Changed:
         return {"", Symbol::Reset};
     case StoryBlockKind::ClockSkewed:
@@ -103,7 +103,7 @@ LaneItem makeStoryItem(const lab::StoryBlock& block, Time now)
 {
     using enum LaneItem::Shape;
     const auto style = storyBlockStyle(block);
-    const bool isUnwanted = explain::isUnwanted(block.notificationKind);
+    const bool isUnwanted = tracking::isUnwanted(block.notificationKind);
     LaneItem item{.shape = lab::isTick(block.kind) ? Tick
             : lab::hasDuration(block.kind)         ? Bar
                                                    : Mark,

@@ -76,7 +76,7 @@ LaneItem makeMomentMark(const explain::StoryTimelineEntry& moment)
 
 LaneItem makeNotificationMark(const explain::StoryNotification& message, std::size_t number)
 {
-    const bool isUnwanted = message.kind && explain::isUnwanted(*message.kind);
+    const bool isUnwanted = message.kind && tracking::isUnwanted(*message.kind);
     const auto name = StoryText::tr("%1 notification").arg(sanitizeLine(explain::formatOrdinal(number)));
     LaneItem item{.from = message.at,
         .colorName = QLatin1String(isUnwanted ? "alert" : "notification"),
@@ -86,7 +86,7 @@ LaneItem makeNotificationMark(const explain::StoryNotification& message, std::si
         .isDecisive = true};
     if (isUnwanted)
         item.labels.prepend(
-            QStringLiteral("%1 (%2)").arg(name, sanitizeLine(explain::notificationKindText(*message.kind))));
+            QStringLiteral("%1 (%2)").arg(name, sanitizeLine(tracking::notificationKindText(*message.kind))));
     return item;
 }
 

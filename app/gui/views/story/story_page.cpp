@@ -22,6 +22,7 @@
 #include "gui/views/story/story_lanes.h"
 #include "host/world.h"
 #include "redact/messages.h"
+#include "tracking/group_key.h"
 
 #include <QApplication>
 #include <QComboBox>
@@ -52,7 +53,7 @@ QString asQString(const std::string& text) { return QString::fromStdString(text)
 /// Returns a label such as `{job="app"} → team`.
 QString groupName(const NotificationStory& story)
 {
-    const auto labels = sanitizeLine(explain::parseGroupKey(story.target.group).labels);
+    const auto labels = sanitizeLine(tracking::parseGroupKey(story.target.group).labels);
     const auto group = labels.isEmpty() ? StoryPage::tr("a group without a name") : labels;
     return story.target.receiver.empty() ? group
                                          : QStringLiteral("%1 → %2").arg(group, sanitizeLine(story.target.receiver));
@@ -88,8 +89,8 @@ QString explanationLabel(const NotificationStory& story, const NotificationExpla
     const auto text = StoryPage::tr("%1, %2 later, %3")
                           .arg(asQString(explain::formatOrdinal(explanation.notificationIndex + 1)), delayText,
                               laneTimeText(at, labStart).chopped(2));
-    if (const auto kind = messages[explanation.notificationIndex].kind; kind && explain::isUnwanted(*kind))
-        return QStringLiteral("%1 (%2)").arg(text, asQString(explain::notificationKindText(*kind)));
+    if (const auto kind = messages[explanation.notificationIndex].kind; kind && tracking::isUnwanted(*kind))
+        return QStringLiteral("%1 (%2)").arg(text, asQString(tracking::notificationKindText(*kind)));
     return explanation.diagnosis.isExpected ? text : StoryPage::tr("%1 (unexpected)").arg(text);
 }
 
@@ -168,6 +169,7 @@ void StoryPage::readFiles(const QStringList& paths)
                 m_paths = uniquePaths;
                 m_labStart = zeroTime;
                 setReport(std::move(*report));
+                Q_EMIT filesRead(m_paths);
             });
     });
 }
@@ -417,7 +419,7 @@ void StoryPage::requestReplay(const QString& actionId)
         .receiverDelay = replay.responseTime,
         .receiver = current->target.receiver,
         .groupBy = {}};
-    auto labels = explain::parseGroupKey(current->target.group).values;
+    auto labels = tracking::parseGroupKey(current->target.group).values;
     for (const auto& [name, value] : labels)
         message.groupBy.push_back(name);
     labels.try_emplace("alertname", replay.alertName.empty() ? "PlayedAgain" : replay.alertName);

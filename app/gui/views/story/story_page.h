@@ -65,6 +65,7 @@ public:
     MomentTable* momentTable() const { return m_momentTable; }
 
 Q_SIGNALS:
+    void filesRead(const QStringList& paths); ///< Emitted when the page shows the report of these files.
     void filesChosen(); ///< Emitted once reading of the chosen files has started.
     void backRequested();
     /// Emitted when the height changes that the page needs to show the answer and the whole diagram.

@@ -3,6 +3,7 @@
 #include "common/lab_time.h"
 #include "gui/kit/theme/theme.h"
 #include "gui/kit/widgets/text/display_text.h"
+#include "gui/kit/widgets/widget_factories.h"
 #include "gui/session/playhead.h"
 #include "gui/views/timeline/time_bar.h"
 
@@ -21,16 +22,6 @@ namespace {
 /// left end.
 constexpr int compactTimeLineWidth = 60;
 
-QToolButton* makeMarkButton(QWidget* parent, const char* name, const QString& text)
-{
-    auto* button = new QToolButton(parent);
-    button->setObjectName(QString::fromLatin1(name));
-    button->setAccessibleName(text);
-    button->setToolTip(text);
-    button->setFocusPolicy(Qt::StrongFocus);
-    return button;
-}
-
 } // namespace
 
 TimeLine::TimeLine(Playhead& playhead, QWidget* parent)
@@ -41,8 +32,8 @@ TimeLine::TimeLine(Playhead& playhead, QWidget* parent)
     auto* row = new QHBoxLayout(this);
     row->setContentsMargins(14, 0, 14, 0);
     row->setSpacing(6);
-    m_previousMarkButton = makeMarkButton(this, "previousMark", tr("Previous important event"));
-    m_nextMarkButton = makeMarkButton(this, "nextMark", tr("Next important event"));
+    m_previousMarkButton = makeIconButton(this, "previousMark", tr("Previous important event"), {});
+    m_nextMarkButton = makeIconButton(this, "nextMark", tr("Next important event"), {});
     m_bar = new TimeBar(playhead, this);
     m_labClockLabel = new QLabel(this);
     m_labClockLabel->setFont(Theme::mono(0.95));
@@ -127,7 +118,7 @@ void TimeLine::setBranchable(bool branchable)
 {
     setLook(m_branchButton, "look", branchable ? QString() : QStringLiteral("unavailable"));
     m_branchButton->setToolTip(branchable
-            ? tr("Go back to this moment and do something else. Both runs are kept (Ctrl+G)")
+            ? tr("Go back to this moment and do something else (Ctrl+G)")
             : tr("You can change the past only in a simulated lab. Click to run this lab simulated (Ctrl+G)"));
     m_branchButton->setAccessibleDescription(m_branchButton->toolTip());
 }

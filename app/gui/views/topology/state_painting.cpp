@@ -481,7 +481,7 @@ void StatePainter::paintNotification(const QRectF& box, const PhoneNotification&
         m_painter.drawRoundedRect(box.adjusted(3, 3, -3, 3), stateCornerRadius, stateCornerRadius);
     m_painter.drawRoundedRect(box, stateCornerRadius, stateCornerRadius);
     const QRectF textBox = box.adjusted(m.spacing, m.spacing * 0.75, -m.spacing + 1, 0);
-    const auto link = offersWhy && explain::isUnwanted(notification.kind) ? u' ' + StateText::tr("Why?") : QString();
+    const auto link = offersWhy && tracking::isUnwanted(notification.kind) ? u' ' + StateText::tr("Why?") : QString();
     drawName(textBox, StateText::notificationTitle(notification), m.boldFont, colors.text);
     drawTextLine(withTopInset(textBox, m.lineHeight), link, m.boldFont, colors.accentText, Qt::AlignRight);
     paintNotificationIcon({textBox.left() + m.iconWidth * 0.4, textBox.top() + m.lineHeight * 1.5}, notification);

@@ -2,7 +2,7 @@
 
 #include "cli/operate/draw.h"
 #include "cluster/picture/svg.h"
-#include "common/output_file.h"
+#include "common/output/output_file.h"
 #include "common/terminal.h"
 #include "gui/kit/platform/files.h"
 #include "gui/kit/platform/running.h"
@@ -43,6 +43,7 @@ Result<std::string> renderPng(const QSizeF& size, const std::function<void(QPain
         painter.scale(pixelRatio, pixelRatio);
         paint(painter);
     }
+    image.setText(QStringLiteral("Software"), QStringLiteral("HA Lab")); // see isEarlierOutput()
     QBuffer buffer;
     if (!image.save(&buffer, "PNG"))
         return fail(ErrorKind::InvalidInput,

@@ -142,7 +142,7 @@ const PhoneNotification* TopologyView::whyLinkAt(const QPointF& position) const
         return nullptr;
     auto notification = card->phone->recentNotifications.begin();
     for (const auto& box : layOutPhone(boxOf(*node), *node, *card->phone, m_cardStyle)) {
-        if (explain::isUnwanted(notification->kind) &&
+        if (tracking::isUnwanted(notification->kind) &&
             box.adjusted(0.6 * box.width(), 0, 0, 0).contains(mapToScene(position)))
             return &*notification;
         ++notification;
@@ -316,8 +316,8 @@ QString TopologyView::toolTipAt(const QPointF& position) const
 {
     if (const auto* node = addressAt(position))
         return tr("Open %1 in your browser").arg(sanitizeLine(node->webUrl));
-    const auto node = std::ranges::find(m_snapshot->nodes, nodeAt(position).toStdString(), &lab::NodeView::name);
-    if (node != m_snapshot->nodes.end())
+    const auto* node = m_snapshot->node(nodeAt(position).toStdString());
+    if (node != nullptr)
         return nodeToolTip(*node);
     if (m_isPreview)
         return {};

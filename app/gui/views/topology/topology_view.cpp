@@ -151,9 +151,8 @@ void TopologyView::updateAccessibility()
             if (m_selectedLink && link.from == m_selectedLink->from && link.to == m_selectedLink->to &&
                 link.layer == m_selectedLink->layer)
                 return linkText(link);
-        const auto node = std::ranges::find(m_snapshot->nodes, m_selectedNode.toStdString(), &lab::NodeView::name);
-        return node == m_snapshot->nodes.end() ? QString()
-                                               : sanitizeText(node->name + ": " + node->stateText + ". " + node->badge);
+        const auto* node = m_snapshot->node(m_selectedNode.toStdString());
+        return node == nullptr ? QString() : sanitizeText(node->name + ": " + node->stateText + ". " + node->badge);
     }();
     if (text != accessibleDescription())
         setAccessibleDescription(text);

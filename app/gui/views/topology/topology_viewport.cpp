@@ -23,6 +23,7 @@ constexpr qreal overviewZoom = 0.5; ///< The smallest zoom at which cards can be
 /// A view that is lower than this, and several times as wide, is the strip above an open file. It shows all cards of an
 /// exercise, and has no room for the zoom buttons.
 constexpr qreal stripHeightMaxEm = 14, stripAspectMin = 4, stripZoomMin = 0.35;
+constexpr qreal phoneWidthMaxEm = 32; ///< In a narrower window, the diagram shrinks rather than scroll sideways.
 constexpr qreal wheelAnglePerNotch = 120, pixelsPerNotch = 60;
 
 } // namespace
@@ -92,9 +93,10 @@ void TopologyViewport::updateZoomAndControls()
                 fitZoom = std::min(widthFitZoom, fitRatio(m_layoutArea.height(), scaledSize.height()));
     const bool isStrip = !m_showsCluster && m_view.height() < stripHeightMaxEm * Theme::letter() &&
         m_view.width() > stripAspectMin * m_view.height() && fitZoom >= stripZoomMin;
+    const bool isOnPhone = m_view.window()->width() < phoneWidthMaxEm * Theme::letter();
     const bool isFitted =
         isStrip || m_isFitted || m_isAlwaysFitted || fitZoom >= (m_showsCluster ? overviewZoom : readableZoom);
-    m_zoom = m_userZoom.value_or(isFitted ? fitZoom : std::max(widthFitZoom, readableZoom));
+    m_zoom = m_userZoom.value_or(isFitted ? fitZoom : std::max(widthFitZoom, isOnPhone ? overviewZoom : readableZoom));
     m_zoomButtons->adjustSize();
     const auto overflow = [](qreal needed, qreal available) { return std::max(0, int(needed - available)); };
     const int overflowX = overflow(scaledSize.width() * m_zoom, m_view.width());

@@ -1,10 +1,10 @@
 #include "gui/workspace/panes/evidence_pane.h"
 
-#include "explain/delivery_tracker.h"
 #include "gui/inspector/pages/log_page.h"
 #include "gui/kit/widgets/text/display_text.h"
 #include "gui/views/evidence/evidence_view.h"
 #include "gui/workspace/panes/live_chart.h"
+#include "tracking/delivery_tracker.h"
 
 #include <QHBoxLayout>
 
@@ -13,6 +13,7 @@ namespace halab::app {
 EvidencePane::EvidencePane(LabAccess& lab, const StateHistory& history, QWidget* parent)
     : QStackedWidget(parent)
     , m_lab(lab)
+    , m_model(history.alerting())
     , m_lanes(new EvidenceView(history.scrapes(), this))
     , m_chartRow(new QWidget(this))
     , m_log(new LogPage(lab, this))
@@ -81,12 +82,12 @@ void EvidencePane::showSnapshot(const lab::SnapshotPtr& snapshot, const Topology
             chart->showSnapshot(snapshot, state.stepStart);
         setPage(m_chartRow, tr("Charts"));
     } else if (evidence == Log) {
-        const explain::DeliveryTracker noDeliveries;
         const InspectionTarget target{.node = QString::fromStdString(state.parts.evidenceSubject),
             .view = nullptr,
             .snapshot = snapshot,
             .past = past,
-            .deliveries = noDeliveries};
+            .deliveries = m_model.deliveries(),
+            .gossip = m_model.gossip()};
         const auto title = tr("Log of %1").arg(sanitizeLabel(target.node));
         if (title != m_title)
             m_log->open(target);

@@ -39,6 +39,7 @@ private:
     void setPage(QWidget* page, const QString& title);
 
     LabAccess& m_lab;
+    const tracking::AlertingModel& m_model;
     EvidenceView* m_lanes;
     QWidget* m_chartRow;
     LogPage* m_log;

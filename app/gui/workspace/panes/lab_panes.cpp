@@ -87,9 +87,8 @@ LabPanes::LabPanes(QWidget* guide, QWidget* topology, BottomPane* bottomPane, QW
     , m_rows(makeSplitter(Qt::Vertical, m_mainArea))
     , m_tabRow(new QWidget(m_mainArea))
     , m_tabs(new TabStrip(m_tabRow, TabStrip::Look::Segments))
-    // Release 1.1 saved the sizes of its simplified layout under keys of their own.
-    , m_guideWidthEm(savedPaneSize("guide", savedPaneSize("calmGuide", defaultGuideWidth)))
-    , m_bottomPaneHeightEm(savedPaneSize("history", savedPaneSize("story", 0)))
+    , m_guideWidthEm(savedPaneSize("guide", defaultGuideWidth))
+    , m_bottomPaneHeightEm(savedPaneSize("history", 0))
     , m_sideWidthEm(savedPaneSize("side", defaultSideWidth))
 {
     for (auto* column : {m_column, m_mainAreaLayout}) {

@@ -86,8 +86,8 @@ void NodeActions::refresh()
     const auto& snapshot = m_topology.snapshot();
     if (!snapshot || m_topology.selectedNode() != m_node || m_topology.selectedLink())
         return hide();
-    const auto node = std::ranges::find(snapshot->nodes, m_node.toStdString(), &lab::NodeView::name);
-    if (node == snapshot->nodes.end() || node->isGuest)
+    const auto* node = snapshot->node(m_node.toStdString());
+    if (node == nullptr || node->isGuest)
         return hide();
     m_actionBar->setRules(snapshot->guide.moveRules());
     if (const int step = snapshot->guide.currentStep; step >= 0)

@@ -36,6 +36,7 @@ RewindController::RewindController(LabAccess& lab, const Panes& panes, QWidget* 
     , m_sequence(new SequencePage(panes.events, m_playhead, parent))
     , m_evidence(new EvidencePane(lab, m_stateHistory, parent))
 {
+    panes.inspector.setModel(m_stateHistory.alerting());
     m_refreshTimer.setSingleShot(true);
     m_refreshTimer.setInterval(0);
     connect(&m_refreshTimer, &QTimer::timeout, this, &RewindController::showPlayheadMoment);

@@ -204,7 +204,7 @@ void RunPanes::setHasOpenIncident(bool isOpen)
     using enum BottomPane::Visibility;
     if (std::exchange(m_hasOpenIncident, isOpen) == isOpen)
         return;
-    for (const auto* id : {"sequence", "events", "runs"})
+    for (const auto* id : {"sequence", "events"})
         m_bottomPane->setPageVisibility(QLatin1String(id), isOpen ? Hidden : WithDetails);
     selectNode(m_inspector->node());
 }
@@ -323,12 +323,11 @@ bool RunPanes::showsTopologyOrTable() const
 void RunPanes::toggleTable()
 {
     if (!showsTopologyOrTable())
-        return Q_EMIT tableToggled(m_showsTable); // resets a checkable button that has already toggled itself
+        return;
     m_showsTable = !m_showsTable;
     showTopologyOrTable();
     focusCanvas();
     m_inspector->setTablesOnly(m_showsTable);
-    Q_EMIT tableToggled(m_showsTable);
 }
 
 void RunPanes::focusCanvas() { m_canvas->currentWidget()->setFocus(Qt::OtherFocusReason); }

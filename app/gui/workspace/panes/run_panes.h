@@ -88,7 +88,6 @@ Q_SIGNALS:
     void nodeActionRequested(const QString& node, const std::string& fault);
     void nodeMenuRequested(const QString& node, const QPoint& globalPosition);
     void nodeSelected(const QString& node); ///< An empty name stands for the whole cluster.
-    void tableToggled(bool isTable);
 
 private:
     void makeCanvas(QWidget* page);

@@ -85,13 +85,7 @@ bool StepButton::eventFilter(QObject* /*watched*/, QEvent* event)
     return false;
 }
 
-const lab::NodeView* StepButton::nodeView() const
-{
-    if (!m_action)
-        return nullptr;
-    const auto found = std::ranges::find(m_snapshot->nodes, m_action->node, &lab::NodeView::name);
-    return found == m_snapshot->nodes.end() ? nullptr : &*found;
-}
+const lab::NodeView* StepButton::nodeView() const { return m_action ? m_snapshot->node(m_action->node) : nullptr; }
 
 bool StepButton::isOffered() const
 {

@@ -1,7 +1,7 @@
 #include "gui/workspace/recordings/recording_files.h"
 
 #include "base/i18n.h"
-#include "common/output_file.h"
+#include "common/output/output_file.h"
 #include "gui/kit/platform/capabilities.h"
 #include "gui/kit/platform/files.h"
 #include "gui/kit/platform/programs.h"

@@ -1,19 +1,23 @@
 #pragma once
 
-// Creates a new run that branches from a past moment of a simulated lab, and switches between such runs. It connects
-// the lab controller, the timeline and the page that lists the runs.
+// Implements “Go on from here”: replaces the run with a replay of itself, or of a recording, up to a past moment.
 
-#include "gui/workspace/runs/runs.h"
+#include "base/time.h"
+
+#include <QObject>
 
 namespace halab::lab {
 struct Recording;
+}
+
+namespace halab::lab::journal {
+struct Journal;
 }
 
 namespace halab::app {
 
 class LabController;
 class RewindController;
-class RunsPage;
 
 class BranchController : public QObject {
     Q_OBJECT
@@ -21,50 +25,27 @@ class BranchController : public QObject {
 public:
     BranchController(LabController& controller, RewindController& rewind, QWidget* parent);
 
-    RunsPage* page() const { return m_page; }
-    const Runs& runs() const { return m_runs; }
-
-    /// Discards all runs. Call when a lab is opened or started over.
+    /// Called when a lab is opened or started over.
     void reset();
-    void updateRunEnd(const lab::SnapshotPtr& snapshot);
-    /// Starts a new run that branches off the current run at the timeline's playhead. A real-time lab cannot branch; in
-    /// that case, emits simulatedWorldRequested() instead.
-    void branchFromPlayhead();
-    /// Starts a new run that branches off `recording` at the time `moment`. The recording must be of the open lab. It
-    /// becomes the first entry in the list of runs.
+    /// Continues `recording`, which must be of the open lab, from the time `moment`.
     void branchFromRecording(const lab::Recording& recording, Time moment);
-    /// Runs one of the exercise's "What if" variants, which repeats a step with a different action.
-    void tryFork(int index, const lab::GuideView& guide);
+    /// Returns true if the run began with the actions of a recording. It then does not count as the student's progress.
+    bool continuesRecording() const { return m_continuesRecording; }
 
 Q_SIGNALS:
-    /// Emitted just before a lab run is replayed from its start. The views must discard the data of the run that they
-    /// currently show.
+    /// Emitted just before the replay. The views must discard the data of the run that they show.
     void restarting();
+    /// Emitted instead of branching if the lab runs in real time, which cannot be replayed.
     void simulatedWorldRequested();
     void branchRejected(const QString& reason);
-    void comparisonReady(); ///< Emitted when there are two runs to show side by side.
 
 private:
-    void branchAt(Duration at);
-    void saveRunAndBranch(Duration at, const lab::journal::Journal& journal, const lab::journal::JournalPosition& now);
-    void switchToRun(int run);
-    void restoreCurrentRun(); ///< Restores the current run to the state in which the user left it.
-    void startPendingFork();
-
-    /// A "What if" scenario that the user has requested but that has not started yet. It starts once there is a
-    /// simulated run to branch from.
-    struct PendingFork {
-        /// The requested “What if” variation, as an index into GuideView::forks. -1 if no request is pending.
-        int index = -1;
-        QString title;
-        WhatIfStep step;
-    };
+    void confirmBranchFromPlayhead();
+    void replayUntil(const lab::journal::Journal& journal, Time moment, Time labStart);
 
     LabController& m_controller;
     RewindController& m_rewind;
-    Runs m_runs;
-    RunsPage* m_page;
-    PendingFork m_pendingFork;
+    bool m_continuesRecording = false;
 };
 
 } // namespace halab::app

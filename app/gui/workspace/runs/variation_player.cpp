@@ -27,7 +27,7 @@ void VariationPlayer::startRun(const lab::Variation& variation, quint64 requestI
         return;
     auto run = lab::VariationRun::open(variation);
     if (!run)
-        return deliverResult(tl::unexpected(run.error()), requestId);
+        return deliverResult(std::unexpected(run.error()), requestId);
     runTimeSlice(std::move(*run), requestId);
 }
 
@@ -39,7 +39,7 @@ void VariationPlayer::runTimeSlice(const std::shared_ptr<lab::VariationRun>& run
     while (requestId == m_latestRequestId) {
         const auto isFinished = run->advance();
         if (!isFinished)
-            return deliverResult(tl::unexpected(isFinished.error()), requestId);
+            return deliverResult(std::unexpected(isFinished.error()), requestId);
         if (*isFinished)
             return deliverResult(std::make_shared<const lab::VariationResult>(run->takeResult()), requestId);
         if (sliceTimer.elapsed() >= sliceMs)

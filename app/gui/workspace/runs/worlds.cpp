@@ -129,7 +129,7 @@ void Worlds::confirmSwitchTo(const std::string& runtime)
         return showMessageBox(m_badge->window(), tr("A link runs only in the simulated runtime."));
     const auto snapshot = m_controller.snapshot();
     const auto consequences = snapshot && snapshot->guide.isCluster
-        ? tr("The cluster starts again. You lose the changes that you have not saved.")
+        ? tr("The cluster starts again there. You keep your changes.")
         : tr("The exercise starts again there. The lab replays the steps that you have finished, and you keep your "
              "points.");
     const auto& world = worldTextsFor(runtime);

@@ -110,8 +110,8 @@ std::optional<std::string> encodeLikeOriginal(const std::string& text, const std
     return out + joined(DiffLines(next, raw.end()), "");
 }
 
-std::string formatUnifiedDiff(
-    const std::string& path, const std::optional<std::string>& before, const std::optional<std::string>& after)
+std::string formatUnifiedDiff(const std::string& path, const std::optional<std::string>& before,
+    const std::optional<std::string>& after, const std::function<bool(std::string_view)>& isAvoided)
 {
     constexpr int context = 3;
     const auto old = before ? splitKeepingBreaks(*before) : DiffLines();
@@ -121,11 +121,28 @@ std::string formatUnifiedDiff(
         return {};
     std::string out = "--- " + (before ? quoteDiffPath("a/" + path) : "/dev/null") + "\n+++ " +
         (after ? quoteDiffPath("b/" + path) : "/dev/null") + "\n";
+    // Counts the lines of context from `line` on, in the direction of `step`.
+    const auto countContext = [&](int line, int step) {
+        int count = 0;
+        for (; count < context && line >= 0 && line < std::ssize(old); line += step, ++count)
+            if (isAvoided && isAvoided(old[std::size_t(line)]))
+                break;
+        return count;
+    };
+    // git applies a hunk without trailing context only at the end of the file.
+    const auto countBelow = [&](const DiffHunk& hunk) {
+        return std::max(countContext(hunk.originalTo, +1), hunk.originalTo < std::ssize(old) ? 1 : 0);
+    };
+    // git takes the position after the first line for the start of the file.
+    const auto countAbove = [&](const DiffHunk& hunk) {
+        return std::max(countContext(hunk.originalFrom - 1, -1), old.size() == 1 ? hunk.originalFrom : 0);
+    };
     for (std::size_t first = 0, last = 0; first < hunks.size(); first = ++last) {
-        while (last + 1 < hunks.size() && hunks[last + 1].originalFrom - hunks[last].originalTo <= 2 * context)
+        while (last + 1 < hunks.size() &&
+            hunks[last + 1].originalFrom - hunks[last].originalTo <=
+                countBelow(hunks[last]) + countAbove(hunks[last + 1]))
             ++last;
-        const int above = std::min(context, hunks[first].originalFrom),
-                  below = std::min(context, int(old.size()) - hunks[last].originalTo);
+        const int above = countAbove(hunks[first]), below = countBelow(hunks[last]);
         out += "@@ -" + formatDiffRange(hunks[first].originalFrom - above, hunks[last].originalTo + below) + " +" +
             formatDiffRange(hunks[first].from - above, hunks[last].to + below) + " @@\n";
         int line = hunks[first].originalFrom - above;

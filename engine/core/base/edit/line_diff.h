@@ -3,6 +3,7 @@
 // Compares texts line by line, and carries the changes of one text over to another.
 
 #include <cstddef>
+#include <functional>
 #include <optional>
 #include <span>
 #include <string>
@@ -51,8 +52,9 @@ std::optional<std::string> mergeLineChanges(
 std::optional<std::string> encodeLikeOriginal(const std::string& text, const std::string& original);
 
 /// Returns a unified diff of the file at the relative `path`, as `git apply` reads it. Empty if the texts are equal.
-/// `before` is std::nullopt for a new file, and `after` for a removed one.
-std::string formatUnifiedDiff(
-    const std::string& path, const std::optional<std::string>& before, const std::optional<std::string>& after);
+/// `before` is std::nullopt for a new file, and `after` for a removed one. The context ends before each line for which
+/// `isAvoided` returns true, unless git needs that line to place a change.
+std::string formatUnifiedDiff(const std::string& path, const std::optional<std::string>& before,
+    const std::optional<std::string>& after, const std::function<bool(std::string_view)>& isAvoided = {});
 
 } // namespace halab::edit

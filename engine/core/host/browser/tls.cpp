@@ -16,7 +16,7 @@ class ServerContext { };
 
 namespace {
 
-tl::unexpected<Error> tlsUnsupportedError()
+std::unexpected<Error> tlsUnsupportedError()
 {
     return fail(ErrorKind::Unsupported, "tls: a browser's page cannot speak TLS by itself");
 }

@@ -55,7 +55,7 @@ private:
         m_timeout = m_host.clock().after(nameServerTimeout, [this] { failWith("i/o timeout"); });
         m_dial = m_host.network().dial(m_server, nameServerTimeout, [this](Result<std::unique_ptr<Stream>> stream) {
             if (!stream)
-                return finish(tl::unexpected(stream.error()));
+                return finish(std::unexpected(stream.error()));
             m_stream = std::move(*stream);
             m_stream->listen({.data = [this](std::string_view bytes) { onStreamData(bytes); },
                 .closed = [this](const std::optional<Error>&) { failWith("unexpected EOF"); }});
@@ -228,7 +228,7 @@ Call lookUpRecords(Host& host, const Endpoint& endpoint, DnsRecordType type, Loo
     return host.network().resolve(
         endpoint, [type, done = std::move(done)](const Result<std::vector<SocketAddress>>& found) {
             if (!found)
-                return done(tl::unexpected(found.error()));
+                return done(std::unexpected(found.error()));
             std::vector<DnsRecord> records;
             for (const SocketAddress& address : *found)
                 if (address.ip.isV4() == (type == DnsRecordType::A))

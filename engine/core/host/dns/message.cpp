@@ -25,7 +25,7 @@ constexpr std::uint16_t optRecordType = 41;
 constexpr std::array<std::pair<std::string_view, DnsRecordType>, 5> typeNames{{{"A", DnsRecordType::A},
     {"AAAA", DnsRecordType::AAAA}, {"MX", DnsRecordType::MX}, {"NS", DnsRecordType::NS}, {"SRV", DnsRecordType::SRV}}};
 
-tl::unexpected<Error> dnsError(const char* what) { return fail(ErrorKind::InvalidInput, std::string("dns: ") + what); }
+std::unexpected<Error> dnsError(const char* what) { return fail(ErrorKind::InvalidInput, std::string("dns: ") + what); }
 
 void appendUint16(std::string& out, std::uint16_t value)
 {

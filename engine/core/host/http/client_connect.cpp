@@ -1,5 +1,6 @@
 #include "host/http/client_connect.h"
 
+#include "base/base64.h"
 #include "base/gotext.h"
 #include "host/dialer.h"
 #include "host/http/wire.h"
@@ -33,7 +34,7 @@ std::string basicAuthorization(const Url& url)
     if (url.userInfo.empty())
         return {};
     const bool hasPassword = url.userInfo.find(':') != std::string::npos;
-    return "Basic " + base64(percentDecode(url.userInfo) + (hasPassword ? "" : ":")); // always a pair, as Go's
+    return "Basic " + base64Encode(percentDecode(url.userInfo) + (hasPassword ? "" : ":")); // always a pair, as Go's
 }
 
 std::string connectionKey(const ClientRequest& request)
@@ -190,7 +191,7 @@ void Connecting::failWith(const Error& error, bool atProxy)
     if (m_proxy && atProxy)
         told.message = "proxyconnect tcp: " + told.message;
     if (const auto done = std::exchange(m_done, nullptr))
-        done(tl::unexpected(told));
+        done(std::unexpected(told));
 }
 
 } // namespace halab::http

@@ -10,14 +10,7 @@ namespace {
 constexpr char openToPagesHint[] =
     " To allow all pages, as the real programs do, start “halab run” or the window with --open-to-pages.\n";
 
-Response forbiddenResponse(const std::string& message)
-{
-    Response response;
-    response.status = 403;
-    response.headers = {{"Content-Type", "text/plain; charset=utf-8"}, {"X-Content-Type-Options", "nosniff"}};
-    response.body = message + openToPagesHint;
-    return response;
-}
+Response forbiddenResponse(const std::string& message) { return plainErrorResponse(403, message + openToPagesHint); }
 
 /// Returns the normalized host: "Name.:9093" → "name", "[::1]:9093" → "::1".
 std::string hostOfAuthority(const std::string& authority)

@@ -56,6 +56,19 @@ struct Response {
     std::optional<Error> bodyError{};
 };
 
+inline Response plainTextResponse(int status, std::string text)
+{
+    return {.status = status, .headers = {{"Content-Type", "text/plain; charset=utf-8"}}, .body = std::move(text)};
+}
+
+/// Returns a plain text with the headers of Go's http.Error. Unlike that function, it appends no newline.
+inline Response plainErrorResponse(int status, std::string text)
+{
+    auto response = plainTextResponse(status, std::move(text));
+    response.headers.add("X-Content-Type-Options", "nosniff");
+    return response;
+}
+
 /// "Not Found" for 404.
 std::string_view statusText(int status);
 

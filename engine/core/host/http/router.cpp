@@ -23,15 +23,6 @@ std::vector<std::string_view> pathSegments(std::string_view path)
     }
 }
 
-Response plainAnswer(int status, std::string body)
-{
-    Response response;
-    response.status = status;
-    response.headers = {{"Content-Type", "text/plain; charset=utf-8"}, {"X-Content-Type-Options", "nosniff"}};
-    response.body = std::move(body);
-    return response;
-}
-
 /// Fixed segments go before parameters, parameters before a rest.
 int patternRank(const std::string& segment) { return segment.starts_with('*') ? 2 : segment.starts_with(':') ? 1 : 0; }
 
@@ -112,11 +103,11 @@ void Router::handle(const Request& request, Responder responder) const
     if (allowed.empty()) {
         if (m_missing)
             return m_missing(request, std::move(responder));
-        return responder.send(plainAnswer(404, "404 page not found\n"));
+        return responder.send(plainErrorResponse(404, "404 page not found\n"));
     }
     std::sort(allowed.begin(), allowed.end());
     allowed.erase(std::unique(allowed.begin(), allowed.end()), allowed.end());
-    auto response = m_wrongMethod ? m_wrongMethod(request, allowed) : plainAnswer(405, "Method Not Allowed\n");
+    auto response = m_wrongMethod ? m_wrongMethod(request, allowed) : plainErrorResponse(405, "Method Not Allowed\n");
     if (!response.headers.find("Allow"))
         response.headers.add("Allow", joined(allowed));
     responder.send(std::move(response));

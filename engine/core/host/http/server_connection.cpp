@@ -1,5 +1,6 @@
 #include "host/http/server_connection.h"
 
+#include "host/http/outside_requests.h"
 #include "host/http/wire.h"
 #include "host/stream_events.h"
 
@@ -17,21 +18,12 @@ constexpr std::size_t pipelineBytesMax = 1024 * 1024;
 constexpr std::size_t unsentBytesMax = 8 * 1024 * 1024;
 constexpr Duration unsentRetry = std::chrono::milliseconds{20};
 
-Response plainText(int status, const std::string& text)
-{
-    Response response;
-    response.status = status;
-    response.headers = {{"Content-Type", "text/plain; charset=utf-8"}};
-    response.body = text;
-    return response;
-}
-
 } // namespace
 
 Responder::State::~State()
 {
     if (!answered)
-        send(plainText(500, "Internal Server Error\n"));
+        send(plainTextResponse(500, "Internal Server Error\n"));
     add({}, true);
 }
 
@@ -217,6 +209,10 @@ void ServerConnection::dispatch(Request request, Slot slot)
         return responder.send(std::move(*refusal));
     if (request.path == "*") // OPTIONS of the server as a whole, which Go's answers by itself
         return responder.send({});
+    auto& network = m_shared->host.network();
+    if (const auto* outside = findOutsideHandler(network); outside && network.nameOf(m_peer) == m_peer.toString())
+        if (auto response = (*outside)(m_shared->host.name(), request))
+            return responder.send(std::move(*response));
     const auto handler = m_shared->handler; // it may destroy the server
     if (handler)
         handler(request, responder);

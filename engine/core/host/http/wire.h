@@ -40,7 +40,4 @@ bool takesGzip(std::string_view acceptEncoding);
 /// "Sun, 06 Nov 1994 08:49:37 GMT".
 std::string formatHttpDate(Time t);
 
-/// Standard Base64 with padding.
-std::string base64(std::string_view bytes);
-
 } // namespace halab::http

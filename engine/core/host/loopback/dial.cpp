@@ -132,7 +132,7 @@ void SocketDial::finish(std::optional<Error> error)
         const auto done = std::exchange(self->m_done, nullptr);
         const Trace::Because because(self->m_fabric.trace(), self->m_cause);
         if (error)
-            done(tl::unexpected(*error));
+            done(std::unexpected(*error));
         else
             done(self->m_fabric.connect(self->m_place, std::move(self->m_fd), self->m_in, self->m_out)->stream());
     });

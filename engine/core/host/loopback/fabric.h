@@ -3,6 +3,7 @@
 // The real sockets of one world's hosts: who they belong to, where names lead, what is moved
 // because its port was taken.
 
+#include "host/http/outside_requests.h"
 #include "host/kernel/aliases.h"
 #include "host/kernel/gate.h"
 #include "host/loopback/egress_policy.h"
@@ -131,6 +132,7 @@ public:
     EgressPolicy border{Reach::All};             ///< as the world wants it
     kernel::HostAliasTable aliases{};             ///< further names of the hosts
     bool isOpenToPages = false;            ///< servers answer the web pages of every site
+    http::OutsideHandler outsideHandler{};
     std::set<SocketAddress> datagramsAt{}; ///< where the hosts listen for datagrams
     std::map<std::uint64_t, std::function<void()>> dialsThatWait; ///< for a cut link to heal, in order
     std::uint64_t nextDial = 1;

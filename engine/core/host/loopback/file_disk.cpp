@@ -21,10 +21,9 @@ namespace fs = std::filesystem;
 
 constexpr std::size_t fileBytesMax = 64 * 1024 * 1024;
 
-tl::unexpected<Error> fileError(std::string_view verb, const std::string& path, int error)
+std::unexpected<Error> fileError(std::string_view verb, const std::string& path, int error)
 {
-    return fail(error == ENOENT ? ErrorKind::NotFound : ErrorKind::Io,
-        std::string(verb) + " " + path + ": " + errnoText(error));
+    return std::unexpected(FileError{verb, path, error}.toError());
 }
 
 void makeFolderOf(const std::string& path)
@@ -76,7 +75,7 @@ Status FileDisk::replace(const std::string& path, std::string_view bytes) { retu
 Status FileDisk::apply(const FileChanges& changes)
 {
     if (const auto error = applyFileChanges(changes, [this](const std::string& path) { return realPath(path); }))
-        return fileError(error->operation, error->path, error->errorNumber);
+        return std::unexpected(error->toError());
     for (const auto& [path, change] : changes.files)
         m_synced.erase(realPath(path));
     return {};
@@ -138,7 +137,7 @@ Result<std::unique_ptr<AppendFile>> FileDisk::openAppend(const std::string& path
 Status FileDisk::append(const std::string& path, std::string_view bytes)
 {
     auto file = openAppend(path);
-    return file ? (*file)->append(bytes) : tl::unexpected(file.error());
+    return file ? (*file)->append(bytes) : std::unexpected(file.error());
 }
 
 Status FileDisk::sync(const std::string& path)
@@ -146,7 +145,7 @@ Status FileDisk::sync(const std::string& path)
     if (!exists(path))
         return fileError("sync", path, ENOENT);
     auto file = openAppend(path);
-    return file ? (*file)->sync() : tl::unexpected(file.error());
+    return file ? (*file)->sync() : std::unexpected(file.error());
 }
 
 Result<std::string> FileDisk::readRange(const std::string& path, std::uint64_t offset, std::size_t length) const

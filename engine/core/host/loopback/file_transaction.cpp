@@ -1,20 +1,22 @@
 #include "host/loopback/file_transaction.h"
 
+#include "base/hash.h"
 #include "base/text.h"
 #include "host/loopback/descriptor.h"
+#include "host/loopback/file_journal.h"
+#include "host/loopback/file_operations.h"
 
+#include <algorithm>
 #include <atomic>
 #include <cassert>
 #include <cerrno>
 #include <csignal>
 #include <cstdio>
-#include <deque>
-#include <fcntl.h>
 #include <mutex>
 #include <set>
 #include <sys/stat.h>
-#include <tuple>
 #include <unistd.h>
+#include <utility>
 #include <vector>
 
 namespace halab::loopback {
@@ -39,7 +41,7 @@ private:
     {
         static std::mutex mutex;
         static int instances = 0;
-        const std::lock_guard lock(mutex);
+        const std::scoped_lock lock(mutex);
         instances += change;
         assert(instances >= 0);
         if (instances > 0)
@@ -57,197 +59,183 @@ private:
     }
 };
 
-/// Writes and removes several files as one transaction. The destructor undoes all changes unless commit() has
-/// succeeded.
-class FileTransaction {
-public:
-    explicit FileTransaction(bool syncs)
-        : m_syncs(syncs)
-    {
-    }
-    FileTransaction(const FileTransaction&) = delete;
-    FileTransaction& operator=(const FileTransaction&) = delete;
+/// Creates `folder` and its parents, and calls `write`. Removes the new folders again if that fails.
+std::optional<FileError> writeInFolder(
+    const std::string& folder, const std::function<std::optional<FileError>()>& write)
+{
+    const SignalDelay delay;
+    auto newFolders = findMissingFolders(folder);
+    std::optional<FileError> error;
+    for (const std::string& path : newFolders)
+        if (!error && ::mkdir(path.c_str(), 0777) != 0 && errno != EEXIST)
+            error = FileError{"open", path, errno};
+    if (!error)
+        error = write();
+    for (; error && !newFolders.empty(); newFolders.pop_back())
+        ::rmdir(newFolders.back().c_str());
+    return error;
+}
 
-    ~FileTransaction()
-    {
-        for (; !m_entries.empty(); m_entries.pop_back()) {
-            const Entry& entry = m_entries.back();
-            if (!entry.temporary.empty())
-                ::unlink((entry.isApplied && entry.backup.empty() ? entry.target : entry.temporary).c_str());
-            // Renaming does nothing if the backup is still a hard link to the target.
-            if (!entry.backup.empty() && std::rename(entry.backup.c_str(), entry.target.c_str()) == 0)
-                ::unlink(entry.backup.c_str());
-        }
-        for (; !m_newFolders.empty(); m_newFolders.pop_back())
-            ::rmdir(m_newFolders.back().c_str());
-    }
+std::string toPathPrefix(const std::string& folder) { return folder.empty() || folder == "/" ? folder : folder + '/'; }
 
-    /// Writes the new content to a temporary file, or records a removal. `target` is `path` on the real file system.
-    std::optional<FileError> stage(const std::string& path, const std::string& target, const FileChange& change)
-    {
-        assert(!m_isCommitting);
-        Entry& entry = m_entries.emplace_back(Entry{.path = path, .target = target});
-        struct stat previous { };
-        entry.exists = ::lstat(entry.target.c_str(), &previous) == 0;
-        if (entry.exists && S_ISDIR(previous.st_mode))
+bool isFolderEntry(const std::string& path)
+{
+    struct stat status { };
+    return ::lstat(path.c_str(), &status) == 0 && S_ISDIR(status.st_mode);
+}
+
+std::optional<FileError> applySingleChange(const std::string& path, const FileChange& change, bool syncs)
+{
+    if (isFolderEntry(path))
+        return FileError{"open", path, EISDIR};
+    if (change.content)
+        return writeInFolder(folderOf(path), [&] { return replaceByRename(path, change, syncs); });
+    if (::unlink(path.c_str()) != 0 && errno != ENOENT)
+        return FileError{"remove", path, errno};
+    if (syncs)
+        syncFolderOf(path);
+    return std::nullopt;
+}
+
+/// Lists the steps that `changes` need in `entries`. `prefix` starts each path.
+std::optional<FileError> planJournalEntries(const std::string& prefix, const FileChanges& changes,
+    const FolderWriteOptions& options, std::vector<JournalEntry>& entries)
+{
+    using enum JournalEntry::Action;
+    std::set<std::string> newFolders;
+    for (const auto& [path, change] : changes.files) {
+        assert(path.starts_with(prefix));
+        const std::string name = path.substr(prefix.size());
+        const bool exists = hasDirectoryEntry(path);
+        if (isFolderEntry(path))
             return FileError{"open", path, EISDIR};
-        if (!change.content)
-            return std::nullopt;
-        if (!createFolder(folderOf(entry.target)))
-            return FileError{"open", path, errno};
-        auto permissions = change.permissions;
-        if (!permissions && entry.exists && S_ISREG(previous.st_mode))
-            permissions = previous.st_mode & 0777U;
-        entry.temporary = unusedName(entry.target + ".tmp.");
-        Descriptor file(
-            ::open(entry.temporary.c_str(), O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, permissions.value_or(0666)));
-        if (!file)
-            return FileError{"open", path, errno};
-        if (entry.exists) // only root may give a file away
-            std::ignore = ::fchown(file.get(), previous.st_uid, previous.st_gid);
-        if (permissions) // overrides the umask; fails on file systems without permissions, such as FAT
-            ::fchmod(file.get(), *permissions);
-        // A network file system may report a full disk only when the file is closed.
-        if (!writeAll(file.get(), *change.content) || (m_syncs && ::fsync(file.get()) != 0) ||
-            ::close(file.release()) != 0)
-            return FileError{"write", path, errno};
-        return delayedSignal == 0 ? std::nullopt : std::optional(FileError{"write", path, EINTR});
-    }
-
-    /// Must be called at most once, and only if every stage() has succeeded.
-    std::optional<FileError> commit()
-    {
-        assert(!m_isCommitting);
-        m_isCommitting = true;
-        for (Entry& entry : m_entries) {
-            const bool isRemoval = entry.temporary.empty();
-            const bool needsBackup = entry.exists && &entry != &m_entries.back(); // nothing can fail after the last one
-            entry.isApplied = (!needsBackup || backUp(entry)) &&
-                (isRemoval ? ::unlink(entry.target.c_str()) == 0 || errno == ENOENT
-                           : std::rename(entry.temporary.c_str(), entry.target.c_str()) == 0);
-            if (!entry.isApplied)
-                return FileError{isRemoval ? "remove" : "rename", entry.path, errno};
+        if (!change.content) {
+            if (exists)
+                entries.push_back({.action = Remove, .path = name});
+        } else if (exists && options.overwritesInPlace) {
+            auto before = readRegularFile(path);
+            if (!before)
+                return FileError{"open", path, errno};
+            entries.push_back({.action = Overwrite,
+                .path = name,
+                .before = std::move(*before),
+                .after = std::string(*change.content)});
+        } else {
+            for (const std::string& folder : findMissingFolders(folderOf(path)))
+                if (newFolders.insert(folder).second)
+                    entries.push_back({.action = CreateFolder, .path = folder.substr(prefix.size())});
+            entries.push_back({.action = exists ? Replace : Add, .path = name, .checksum = sha256Hex(*change.content)});
         }
-        std::set<std::string> folders;
-        for (const Entry& entry : m_entries) {
-            if (!entry.backup.empty())
-                ::unlink(entry.backup.c_str());
-            if (m_syncs && folders.insert(folderOf(entry.target)).second)
-                syncFolderOf(entry.target);
-        }
-        m_entries.clear();
-        m_newFolders.clear();
-        return std::nullopt;
     }
+    for (const auto& [destination, source] : options.mergedFolders)
+        entries.push_back({.action = MoveFolder, .path = source, .destination = destination});
+    std::ranges::stable_sort(entries, {}, &JournalEntry::action);
+    return std::nullopt;
+}
 
-private:
-    /// One staged change.
-    struct Entry {
-        std::string path, target;
-        /// Path of the temporary file that holds the new content. Empty if the change removes the file.
-        std::string temporary = {};
-        std::string backup = {};
-        bool exists = false, isApplied = false;
-    };
-
-    /// Returns `stem` followed by the process ID. Deletes any existing file with that name, because a killed process
-    /// with the same ID may have left it behind.
-    static std::string unusedName(const std::string& stem)
-    {
-        auto name = stem + std::to_string(::getpid());
-        ::unlink(name.c_str());
-        return name;
+/// Creates the folders and the temporary files. Changes no file of the user's.
+std::optional<FileError> stageJournalEntries(const FileJournal& journal, const FileChanges& changes)
+{
+    using enum JournalEntry::Action;
+    for (const JournalEntry& entry : journal.entries()) {
+        const std::string target = journal.targetOf(entry);
+        if (entry.action == CreateFolder && ::mkdir(target.c_str(), 0777) != 0 && errno != EEXIST)
+            return FileError{"open", target, errno};
+        if (entry.action == Add || entry.action == Replace)
+            if (auto error = stageFile(target, journal.temporaryOf(entry), changes.files.at(target), changes.syncs))
+                return error;
+        if (delayedSignal != 0)
+            return FileError{"write", target, EINTR};
     }
+    return std::nullopt;
+}
 
-    /// Backs up the entry's target. Prefers a hard link, so that the target never disappears.
-    static bool backUp(Entry& entry)
-    {
-        assert(entry.exists && !entry.isApplied && entry.backup.empty());
-        const auto backup = unusedName(entry.target + ".old.");
-        if (::link(entry.target.c_str(), backup.c_str()) != 0 && std::rename(entry.target.c_str(), backup.c_str()) != 0)
-            return false;
-        entry.backup = backup;
-        return true;
+std::optional<FileError> performJournalEntries(const FileJournal& journal)
+{
+    using enum JournalEntry::Action;
+    for (const JournalEntry& entry : journal.entries()) {
+        const std::string target = journal.targetOf(entry), backup = journal.backupOf(entry);
+        if (entry.action == Overwrite && !overwriteInPlace(target, entry.after))
+            return FileError{"write", target, errno};
+        if (entry.action == Remove && std::rename(target.c_str(), backup.c_str()) != 0)
+            return FileError{"remove", target, errno};
+        // Prefer a hard link as the backup, so that the target never disappears.
+        if (entry.action == Replace && ::link(target.c_str(), backup.c_str()) != 0 &&
+            std::rename(target.c_str(), backup.c_str()) != 0)
+            return FileError{"rename", target, errno};
+        if ((entry.action == Add || entry.action == Replace) &&
+            std::rename(journal.temporaryOf(entry).c_str(), target.c_str()) != 0)
+            return FileError{"rename", target, errno};
     }
+    return std::nullopt;
+}
 
-    bool createFolder(const std::string& folder)
-    {
-        if (folder.empty() || folder == "/" || ::access(folder.c_str(), F_OK) == 0)
-            return true;
-        if (!createFolder(folderOf(folder)) || ::mkdir(folder.c_str(), 0777) != 0)
-            return errno == EEXIST;
-        m_newFolders.push_back(folder);
-        return true;
-    }
-
-    /// Whether to fsync() the files and their folders.
-    bool m_syncs;
-    bool m_isCommitting = false;
-    std::vector<Entry> m_entries;
-    std::vector<std::string> m_newFolders;
-};
-
-/// An existing file that is open for overwriting.
-struct OverwrittenFile {
-    std::string path;
-    Descriptor descriptor;
-    std::string previous = {};
-
-    bool readPrevious()
-    {
-        struct stat status { };
-        if (!descriptor || ::fstat(descriptor.get(), &status) != 0)
-            return false;
-        previous.resize(std::size_t(status.st_size));
-        return ::read(descriptor.get(), previous.data(), previous.size()) == std::ssize(previous);
-    }
-
-    bool overwrite(std::string_view content) const
-    {
-        const int file = descriptor.get();
-        return ::lseek(file, 0, SEEK_SET) == 0 && writeAll(file, content) &&
-            ::ftruncate(file, std::ssize(content)) == 0 && ::fsync(file) == 0;
-    }
-};
+/// Returns the deepest folder that holds all files, of which there must be at least one.
+std::string findCommonFolder(const FileChanges& changes)
+{
+    const std::string &first = changes.files.begin()->first, &last = changes.files.rbegin()->first;
+    return folderOf(std::string(first.begin(), std::ranges::mismatch(first, last).in1));
+}
 
 } // namespace
 
-std::optional<FileError> applyFileChangesInPlace(const FileChanges& changes)
+Error FileError::toError() const
 {
-    const SignalDelay delay;
-    FileTransaction others(changes.syncs);
-    std::deque<OverwrittenFile> files;
-    for (const auto& [path, change] : changes.files) {
-        if (change.content && ::access(path.c_str(), F_OK) == 0) {
-            files.push_back({path, Descriptor(::open(path.c_str(), O_RDWR | O_CLOEXEC))});
-            if (!files.back().readPrevious())
-                return FileError{"open", path, errno};
-        } else if (auto error = others.stage(path, path, change)) {
+    return fail(errorNumber == ENOENT ? ErrorKind::NotFound : ErrorKind::Io,
+        std::string(operation) + " " + path + ": " + errnoText(errorNumber))
+        .error();
+}
+
+std::optional<FileError> applyFolderChanges(
+    const std::string& folder, const FileChanges& changes, const FolderWriteOptions& options)
+{
+    return writeInFolder(folder, [&] {
+        const std::string prefix = toPathPrefix(folder);
+        FileJournal journal(prefix);
+        auto error = journal.open(true);
+        if (error)
             return error;
-        }
-    }
-    std::optional<FileError> error;
-    for (const OverwrittenFile& file : files)
-        if (!error && !file.overwrite(changes.files.at(file.path).content.value_or("")))
-            error = FileError{"write", file.path, errno};
-    if (!error)
-        error = others.commit();
-    if (error)
-        for (const OverwrittenFile& file : files)
-            file.overwrite(file.previous);
-    return error;
+        std::vector<JournalEntry> entries;
+        error = planJournalEntries(prefix, changes, options, entries);
+        if (!error)
+            error = journal.begin(std::move(entries), changes.syncs);
+        if (!error)
+            error = stageJournalEntries(journal, changes);
+        if (!error)
+            error = performJournalEntries(journal);
+        if (!error)
+            error = journal.commit();
+        if (auto remaining = error ? journal.rollBack() : std::nullopt)
+            return remaining;
+        return error;
+    });
 }
 
 std::optional<FileError> applyFileChanges(
     const FileChanges& changes, const std::function<std::string(const std::string&)>& resolve)
 {
-    assert(resolve);
-    const SignalDelay delay;
-    FileTransaction transaction(changes.syncs);
+    FileChanges real{.files = {}, .syncs = changes.syncs};
     for (const auto& [path, change] : changes.files)
-        if (auto error = transaction.stage(path, resolve(path), change))
-            return error;
-    return transaction.commit();
+        real.files[resolve(path)] = change;
+    if (real.files.empty())
+        return std::nullopt;
+    auto error = real.files.size() == 1
+        ? applySingleChange(real.files.begin()->first, real.files.begin()->second, real.syncs)
+        : applyFolderChanges(findCommonFolder(real), real);
+    if (error)
+        for (const auto& file : changes.files) // A folder that cannot be made is reported as its first file.
+            if ((resolve(file.first) + '/').starts_with(error->path + '/'))
+                return FileError{error->operation, file.first, error->errorNumber};
+    return error;
+}
+
+Result<FolderRecovery> recoverFolder(const std::string& folder)
+{
+    const SignalDelay delay;
+    FileJournal journal(toPathPrefix(folder));
+    if (const auto error = journal.open(false))
+        return std::unexpected(error->toError());
+    return journal.recovery();
 }
 
 } // namespace halab::loopback

@@ -18,7 +18,7 @@ namespace halab::loopback {
 
 namespace {
 
-tl::unexpected<Error> lookupError(const std::string& name, const std::string& reason)
+std::unexpected<Error> lookupError(const std::string& name, const std::string& reason)
 {
     return fail(ErrorKind::NotFound, "lookup " + name + ": " + reason);
 }
@@ -143,7 +143,7 @@ void AsyncResolver::deliverResults()
             continue;
         const Trace::Because because(m_trace, request->cause);
         if (!result) {
-            done(tl::unexpected(result.error()));
+            done(std::unexpected(result.error()));
         } else {
             std::vector<SocketAddress> addresses;
             for (const auto& ip : *result)

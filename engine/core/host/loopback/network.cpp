@@ -40,7 +40,7 @@ private:
 
 } // namespace
 
-tl::unexpected<Error> listenError(SocketAddress wanted, std::string_view network, int error)
+std::unexpected<Error> listenError(SocketAddress wanted, std::string_view network, int error)
 {
     const auto shown = wanted.ip.isUnspecified() ? ":" + std::to_string(wanted.port) : wanted.toString();
     return fail(ErrorKind::Network, "listen " + std::string(network) + " " + shown + ": bind: " + errnoText(error));

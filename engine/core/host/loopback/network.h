@@ -7,7 +7,7 @@
 namespace halab::loopback {
 
 /// A host's network card, on the machine's loopback interface or, for a program of its own, on all.
-class SocketNetwork final : public Network, public EndpointDirectory {
+class SocketNetwork final : public Network, public EndpointDirectory, public http::OutsideGateway {
 public:
     SocketNetwork(std::shared_ptr<Fabric> fabric, Place& place) : m_fabric(std::move(fabric)), m_place(place) {}
 
@@ -32,6 +32,7 @@ public:
         return m_fabric->servicesAt(m_place, name);
     }
     bool answersPagesOf(std::string_view place) const override;
+    http::OutsideHandler& outsideHandler() override { return m_fabric->outsideHandler; }
     /// See host/clock_ahead.h.
     ClockOffset clockAhead(const SocketAddress& address) const
     {
@@ -46,6 +47,6 @@ private:
 /// The address to bind for a wanted one; an error in Go's words if it is not the host's.
 Result<SocketAddress> localFor(const Place& place, SocketAddress wanted, std::string_view network);
 /// "listen tcp 127.0.0.1:9093: bind: address already in use".
-tl::unexpected<Error> listenError(SocketAddress wanted, std::string_view network, int error);
+std::unexpected<Error> listenError(SocketAddress wanted, std::string_view network, int error);
 
 } // namespace halab::loopback

@@ -35,24 +35,6 @@ std::string canonicalUri(const std::string& path)
 
 } // namespace
 
-std::string cleanPath(const std::string& path)
-{
-    std::vector<std::string_view> parts;
-    for (std::string_view rest = path; !rest.empty();) {
-        const auto end = std::min(rest.find('/'), rest.size());
-        const auto part = rest.substr(0, end);
-        rest.remove_prefix(std::min(end + 1, rest.size()));
-        if (part == ".." && !parts.empty())
-            parts.pop_back();
-        else if (!part.empty() && part != "." && part != "..")
-            parts.push_back(part);
-    }
-    std::string out;
-    for (const auto part : parts)
-        (out += '/') += part;
-    return out.empty() ? "/" : out;
-}
-
 http::Headers signForAws(const AwsKeys& keys, const std::string& method, const Url& url, const http::Headers& headers,
     const std::string& body, Time now)
 {

@@ -16,7 +16,4 @@ namespace halab::outbound {
 http::Headers signForAws(const AwsKeys& keys, const std::string& method, const Url& url, const http::Headers& headers,
     const std::string& body, Time now);
 
-/// Normalizes a path for signing: resolves empty, "." and ".." segments, and removes a trailing slash.
-std::string cleanPath(const std::string& path);
-
 } // namespace halab::outbound

@@ -1,6 +1,7 @@
 #include "host/outbound/client.h"
 
 #include "base/base64.h"
+#include "base/file_path.h"
 #include "base/gotext.h"
 #include "base/text.h"
 #include "host/http/error_text.h"
@@ -191,7 +192,7 @@ private:
         for (const auto& [name, value] : m_request.headers.all())
             if (name != "User-Agent")
                 headers.add(name, value);
-        m_request.url.path = cleanPath(m_request.url.path);
+        m_request.url.path = cleanFilePath("/" + m_request.url.path);
         const auto now = m_client.m_host.clock().now();
         const auto signature =
             signForAws(*m_client.m_config.aws, m_request.method, m_request.url, headers, m_request.body, now);
@@ -219,7 +220,7 @@ private:
         auto error = Error{ErrorKind::Network, errorText(text), {}};
         m_timer = m_client.m_host.clock().after({}, [done = std::move(m_done), error = std::move(error)] {
             const auto last = done; // it may drop the handle, and with it this
-            last(tl::unexpected(error));
+            last(std::unexpected(error));
         });
     }
 

@@ -147,7 +147,7 @@ private:
     {
         m_timer = m_client.m_host.clock().after({}, [done = std::move(m_done), error = requestError(text)] {
             const auto callback = done; // copied, because the call may destroy this lambda
-            callback(tl::unexpected(error));
+            callback(std::unexpected(error));
         });
     }
 
@@ -158,7 +158,7 @@ private:
         const auto token = readToken(std::move(response));
         if (!token) {
             const auto done = std::move(m_done);
-            return done(tl::unexpected(requestError(token.error().message)));
+            return done(std::unexpected(requestError(token.error().message)));
         }
         m_client.m_tokenKey = m_key;
         m_client.m_token = token->type + " " + token->access;

@@ -9,12 +9,12 @@ namespace {
 
 constexpr std::size_t fileBytesMax = 64 * 1024 * 1024;
 
-tl::unexpected<Error> diskError(ErrorKind kind, std::string_view verb, const std::string& path, std::string_view why)
+std::unexpected<Error> diskError(ErrorKind kind, std::string_view verb, const std::string& path, std::string_view why)
 {
     Error error;
     error.kind = kind;
     error.message = std::string(verb) + " " + path + ": " + std::string(why);
-    return tl::unexpected(std::move(error));
+    return std::unexpected(std::move(error));
 }
 
 } // namespace
@@ -41,10 +41,17 @@ std::string canonicalPath(const std::string& path)
     return out;
 }
 
+MemoryDisk::File MemoryDisk::File::syncedWith(std::string_view content)
+{
+    File out{.bytes = {}, .synced = content.size()};
+    out.bytes.append(content);
+    return out;
+}
+
 MemoryDisk::MemoryDisk(const std::map<std::string, std::string>& mounted)
 {
     for (const auto& [path, bytes] : mounted) {
-        m_files[canonicalPath(path)] = {bytes, bytes.size()};
+        m_files[canonicalPath(path)] = File::syncedWith(bytes);
         m_mounted.insert(canonicalPath(path));
     }
 }
@@ -66,7 +73,7 @@ Result<std::string> MemoryDisk::read(const std::string& path) const
                               : diskError(ErrorKind::NotFound, "open", path, "no such file or directory");
     if (found->second.bytes.size() > fileBytesMax)
         return diskError(ErrorKind::Limit, "read", path, "file too large");
-    return found->second.bytes;
+    return found->second.bytes.read(0, fileBytesMax);
 }
 
 bool MemoryDisk::exists(const std::string& path) const
@@ -80,7 +87,7 @@ Status MemoryDisk::replace(const std::string& path, std::string_view bytes)
     const auto name = canonicalPath(path);
     if (isFolder(name))
         return diskError(ErrorKind::Io, "open", path, "is a directory");
-    m_files[name] = {std::string(bytes), bytes.size()};
+    m_files[name] = File::syncedWith(bytes);
     return {};
 }
 
@@ -89,7 +96,7 @@ Status MemoryDisk::append(const std::string& path, std::string_view bytes)
     const auto name = canonicalPath(path);
     if (isFolder(name))
         return diskError(ErrorKind::Io, "open", path, "is a directory");
-    m_files[name].bytes += bytes;
+    m_files[name].bytes.append(bytes);
     return {};
 }
 
@@ -99,7 +106,7 @@ public:
 
     Status append(std::string_view bytes) override
     {
-        m_disk.m_files[m_name].bytes += bytes;
+        m_disk.m_files[m_name].bytes.append(bytes);
         return {};
     }
     Status sync() override
@@ -129,7 +136,7 @@ Result<std::string> MemoryDisk::readRange(const std::string& path, std::uint64_t
     if (found == m_files.end())
         return diskError(ErrorKind::NotFound, "open", path, "no such file or directory");
     const auto& bytes = found->second.bytes;
-    return offset >= bytes.size() ? std::string() : bytes.substr(offset, length);
+    return offset >= bytes.size() ? std::string() : bytes.read(offset, length);
 }
 
 Result<std::uint64_t> MemoryDisk::size(const std::string& path) const

@@ -2,6 +2,7 @@
 
 #include "host/disk.h"
 #include "host/random.h"
+#include "host/simulated/file_content.h"
 
 #include <map>
 #include <memory>
@@ -37,8 +38,10 @@ public:
 
 private:
     struct File {
-        std::string bytes;
+        FileContent bytes;
         std::size_t synced = 0;
+
+        static File syncedWith(std::string_view content);
     };
 
     friend class MemoryFile;

@@ -140,7 +140,7 @@ Result<std::shared_ptr<const ServerContext>> ServerFilesLoader::load(
     if (files.certFile.empty() || files.keyFile.empty())
         return fail(ErrorKind::InvalidInput, files.certFile.empty() ? "missing cert_file" : "missing key_file");
     const auto pairError = [](const Error& error) {
-        return tl::unexpected(prefixed(error, "failed to load X509KeyPair: "));
+        return std::unexpected(prefixed(error, "failed to load X509KeyPair: "));
     };
     auto texts = settingsOf(files);
     ServerOptions options;
@@ -153,9 +153,9 @@ Result<std::shared_ptr<const ServerContext>> ServerFilesLoader::load(
     options.certificates = *certificates;
     options.privateKey = *key;
     // Whatever else is wrong, a wrong pair is told first.
-    const auto otherError = [&](const Error& error) -> tl::unexpected<Error> {
+    const auto otherError = [&](const Error& error) -> std::unexpected<Error> {
         const auto pair = makeServerContext(options);
-        return pair ? tl::unexpected(error) : pairError(pair.error());
+        return pair ? std::unexpected(error) : pairError(pair.error());
     };
     if (!files.clientCaFile.empty()) {
         auto authorities = readInto(disk, relativeTo(configuration, files.clientCaFile), texts);
@@ -194,7 +194,7 @@ Result<std::shared_ptr<const ClientContext>> loadClientFiles(
         const auto path = relativeTo(configuration, files.caFile);
         auto text = disk.read(path);
         if (!text)
-            return tl::unexpected(prefixed(text.error(), "unable to load specified CA cert " + path + ": "));
+            return std::unexpected(prefixed(text.error(), "unable to load specified CA cert " + path + ": "));
         if (text->empty())
             return fail(ErrorKind::InvalidInput, "unable to use specified CA cert " + path);
         options.authorities = std::move(*text);
@@ -209,7 +209,7 @@ Result<std::shared_ptr<const ClientContext>> loadClientFiles(
     if (!files.certFile.empty()) {
         auto certificates = disk.read(certPath), key = disk.read(keyPath);
         if (!certificates || !key)
-            return tl::unexpected(prefixed(certificates ? key.error() : certificates.error(), pairPrefix));
+            return std::unexpected(prefixed(certificates ? key.error() : certificates.error(), pairPrefix));
         options.certificates = std::move(*certificates);
         options.privateKey = std::move(*key);
     }
@@ -221,7 +221,7 @@ Result<std::shared_ptr<const ClientContext>> loadClientFiles(
     if (!context && context.error().message == "unable to use specified CA cert")
         return refuse(context.error().message + " " + relativeTo(configuration, files.caFile));
     if (!context && !files.certFile.empty())
-        return tl::unexpected(prefixed(context.error(), pairPrefix));
+        return std::unexpected(prefixed(context.error(), pairPrefix));
     return context;
 }
 

@@ -8,7 +8,10 @@ namespace halab::tls {
 
 namespace {
 
-tl::unexpected<Error> invalidKeyError(std::string message) { return fail(ErrorKind::InvalidInput, std::move(message)); }
+std::unexpected<Error> invalidKeyError(std::string message)
+{
+    return fail(ErrorKind::InvalidInput, std::move(message));
+}
 
 } // namespace
 

@@ -20,11 +20,7 @@ constexpr char decoyHash[] = "$2b$10$halabdecoyhalabdecoyhOauOTSiJOJIDYYk6yQb5jS
 /// Go's http.Error.
 http::Response plainError(int status)
 {
-    http::Response response;
-    response.status = status;
-    response.headers = {{"Content-Type", "text/plain; charset=utf-8"}, {"X-Content-Type-Options", "nosniff"}};
-    response.body = std::string(http::statusText(status)) + "\n";
-    return response;
+    return http::plainErrorResponse(status, std::string(http::statusText(status)) + "\n");
 }
 
 /// Go's Request.BasicAuth.

@@ -92,9 +92,9 @@ Result<Config> parseConfig(std::string_view text, const std::string& file)
     });
     map.finish();
     if (failure)
-        return tl::unexpected(std::move(*failure));
+        return std::unexpected(std::move(*failure));
     if (!complaints.empty())
-        return tl::unexpected(complaints.asError());
+        return std::unexpected(complaints.asError());
     HALAB_TRY(checkHeaders(config));
     return config;
 }

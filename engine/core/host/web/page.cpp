@@ -1,6 +1,10 @@
 #include "host/web/page.h"
 
+#include "base/html.h"
+#include "base/i18n.h"
+#include "host/http/outside_requests.h"
 #include "host/web/page.css.h"
+#include "host/web/page.html.h"
 #include "host/web/page.js.h"
 
 namespace halab::web {
@@ -27,6 +31,15 @@ http::Response embeddedFileResponse(const char* contentType, std::string_view by
     return withoutCache({.headers = {{"Content-Type", contentType}, {"X-Content-Type-Options", "nosniff"},
                              {"Content-Security-Policy", contentPolicy}, {"Referrer-Policy", "no-referrer"}},
         .body = std::string(bytes)});
+}
+
+http::Response pageResponse(Host& host, std::string_view program, std::string_view content, std::string_view title)
+{
+    const auto heading = std::string(program) + " · " + host.name();
+    const auto labPath = http::findOutsideHandler(host.network()) != nullptr ? labStatusPath : std::string_view();
+    return embeddedFileResponse("text/html; charset=utf-8",
+        formatText(embedded::host_web_page_html,
+            {escapeHtml(title.empty() ? heading : title), labPath, escapeHtml(heading), content}));
 }
 
 std::optional<http::Response> sharedAssetResponse(std::string_view path)

@@ -31,13 +31,6 @@ constexpr std::array<StringViewPair, 3> encodingSuffixes{{{"br", ".br"}, {"gzip"
 constexpr char wasmContentPolicy[] = "default-src 'self' 'unsafe-inline' 'unsafe-eval' data: blob:; object-src 'none'; "
                                      "base-uri 'self'; form-action 'none'; frame-ancestors 'self'";
 
-http::Response plainTextResponse(int status, std::string text)
-{
-    return {.status = status,
-        .headers = {{"Content-Type", "text/plain; charset=utf-8"}, {"X-Content-Type-Options", "nosniff"}},
-        .body = std::move(text)};
-}
-
 /// Converts a URL path into a file name relative to the folder. Returns std::nullopt if it is invalid or forbidden.
 std::optional<std::string> requestedFileName(std::string_view path)
 {
@@ -81,7 +74,7 @@ public:
     {
         auto bytes = m_disk.read(pending.path);
         if (!bytes)
-            pending.response = plainTextResponse(500, "This file cannot be read.\n");
+            pending.response = http::plainErrorResponse(500, "This file cannot be read.\n");
         else
             pending.response.body = std::move(*bytes);
         pending.responder.send(std::move(pending.response), std::move(onSent));
@@ -143,14 +136,14 @@ std::optional<StaticFiles::FileVariant> StaticFiles::findVariant(
 void StaticFiles::serve(const http::Request& request, const http::Responder& responder) const
 {
     if (request.method != "GET" && request.method != "HEAD") {
-        auto rejection = plainTextResponse(405, "This server only gives files.\n");
+        auto rejection = http::plainErrorResponse(405, "This server only gives files.\n");
         rejection.headers.set("Allow", "GET, HEAD");
         return responder.send(std::move(rejection));
     }
     const auto name = requestedFileName(request.path);
     const auto file = name ? findVariant(*name, request.headers.value("Accept-Encoding")) : std::nullopt;
     if (!file)
-        return responder.send(plainTextResponse(404, "There is no such page.\n"));
+        return responder.send(http::plainErrorResponse(404, "There is no such page.\n"));
     http::Response response{.headers = {{"Content-Type", std::string(contentTypeOfFile(*name))},
                                 {"Cache-Control", "no-cache"}, // cache, but revalidate on every use
                                 {"Vary", "Accept-Encoding"}, {"X-Content-Type-Options", "nosniff"},

@@ -1,4 +1,4 @@
-#include "convert/assumed_files.h"
+#include "convert/translation/assumed_files.h"
 
 #include "base/i18n.h"
 #include "base/text.h"

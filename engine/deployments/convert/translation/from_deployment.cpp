@@ -4,16 +4,15 @@
 #include "base/display_escape.h"
 #include "base/durations.h"
 #include "base/i18n.h"
-#include "base/ranges.h"
 #include "base/text.h"
 #include "cluster/design/lab_text.h"
-#include "convert/operated_nodes.h"
-#include "convert/placeholder_values.h"
-#include "convert/reachability.h"
-#include "convert/rejected_settings.h"
 #include "convert/server_node.h"
 #include "convert/spurious_alerts.h"
-#include "convert/translation.h"
+#include "convert/translation/operated_nodes.h"
+#include "convert/translation/placeholder_values.h"
+#include "convert/translation/reachability.h"
+#include "convert/translation/rejected_settings.h"
+#include "convert/translation/translation.h"
 #include "deploy/secrets.h"
 #include "exercise/lab_files.h"
 #include "redact/messages.h"
@@ -108,9 +107,8 @@ Result<ClusterNodes> DeploymentTranslator::run(const ClusterNotes& earlierNotes,
         keepUnreachable(unreachable);
         if (unreachable.purpose != AddressPurpose::Scrape)
             continue;
-        out.unreachableTargets.insert(unreachable.address.value);
         for (NodeSpec* scraper : nodesOf(*unreachable.from))
-            if (!containsValue(scraper->unreachable, unreachable.address.value))
+            if (!std::ranges::contains(scraper->unreachable, unreachable.address.value))
                 scraper->unreachable.push_back(unreachable.address.value);
     }
     static constexpr std::array order{

@@ -1,4 +1,4 @@
-#include "convert/job_targets.h"
+#include "convert/translation/job_targets.h"
 
 #include "base/url.h"
 #include "cluster/design/stand_in_nodes.h"

@@ -1,11 +1,11 @@
-#include "convert/machine_mapping.h"
+#include "convert/translation/machine_mapping.h"
 
 #include "base/i18n.h"
 #include "cluster/design/design.h"
 #include "cluster/design/stand_in_nodes.h"
 #include "convert/server_node.h"
 #include "deploy/paths.h"
-#include "lint/machine_addresses.h"
+#include "lint/network/machine_addresses.h"
 #include "lint/server_facts.h"
 #include "lint/sockets.h"
 

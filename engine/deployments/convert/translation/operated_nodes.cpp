@@ -1,4 +1,4 @@
-#include "convert/operated_nodes.h"
+#include "convert/translation/operated_nodes.h"
 
 #include "base/durations.h"
 #include "base/i18n.h"
@@ -8,7 +8,7 @@
 #include "deploy/sources/source.h"
 #include "deploy/yaml_editor.h"
 #include "export/plan.h"
-#include "lint/loaders.h"
+#include "lint/files/loaders.h"
 #include "lint/server_facts.h"
 #include "prometheus/traits.h"
 #include "settings/yaml_values.h"

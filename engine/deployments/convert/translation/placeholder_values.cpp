@@ -1,4 +1,4 @@
-#include "convert/placeholder_values.h"
+#include "convert/translation/placeholder_values.h"
 
 #include "base/edit/yaml_nodes.h"
 #include "base/i18n.h"
@@ -8,7 +8,7 @@
 #include "deploy/placeholders.h"
 #include "deploy/setups.h"
 #include "deploy/sources/kubernetes/charts.h"
-#include "lint/file_rejections.h"
+#include "lint/files/file_rejections.h"
 #include "redact/patterns.h"
 
 #include <algorithm>

@@ -1,6 +1,6 @@
-#include "convert/reachability.h"
+#include "convert/translation/reachability.h"
 
-#include "lint/external_gossip.h"
+#include "lint/network/external_gossip.h"
 #include "lint/rule_table.h"
 #include "lint/server_facts.h"
 #include "lint/sockets.h"

@@ -1,4 +1,4 @@
-#include "convert/rejected_settings.h"
+#include "convert/translation/rejected_settings.h"
 
 #include "base/edit/yaml_nodes.h"
 #include "base/i18n.h"
@@ -8,10 +8,10 @@
 #include "deploy/setups.h"
 #include "deploy/sources/source.h"
 #include "drill/texts.h"
-#include "lint/file_rejections.h"
+#include "lint/files/file_rejections.h"
+#include "lint/files/unchecked_settings.h"
 #include "lint/releases.h"
 #include "lint/server_facts.h"
-#include "lint/unchecked_settings.h"
 #include "settings/yaml_values.h"
 
 #include <algorithm>

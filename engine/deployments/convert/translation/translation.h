@@ -7,7 +7,7 @@
 #include "cluster/nodes/services.h"
 #include "convert/cluster_nodes.h"
 #include "convert/cluster_note.h"
-#include "convert/machine_mapping.h"
+#include "convert/translation/machine_mapping.h"
 #include "lint/deployment_view.h"
 #include "lint/linter.h"
 #include "lint/server_facts.h"

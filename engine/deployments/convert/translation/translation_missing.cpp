@@ -7,7 +7,7 @@
 #include "cluster/nodes/kinds.h"
 #include "convert/server_node.h"
 #include "convert/stand_ins.h"
-#include "convert/translation.h"
+#include "convert/translation/translation.h"
 #include "export/plan.h"
 
 #include <algorithm>

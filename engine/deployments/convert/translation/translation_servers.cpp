@@ -6,7 +6,7 @@
 #include "cluster/nodes/release.h"
 #include "convert/server_node.h"
 #include "convert/stand_ins.h"
-#include "convert/translation.h"
+#include "convert/translation/translation.h"
 #include "lint/rules/sending.h"
 
 #include <algorithm>

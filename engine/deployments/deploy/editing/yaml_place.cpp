@@ -107,7 +107,7 @@ Status checkIsUnshared(const edit::YamlEditor& editor, const edit::YamlPath& pat
 
 } // namespace
 
-tl::unexpected<Error> refuseToChange(const std::string& file)
+std::unexpected<Error> refuseToChange(const std::string& file)
 {
     return fail(ErrorKind::Limit, formatText(I18n::tr("HA Lab finds no safe way to change %1."), {file}));
 }

@@ -31,7 +31,7 @@ struct YamlPlace {
 std::optional<YamlPlace> findPlace(const std::string& text, const SourceLocation& location);
 
 /// Returns the error for a file whose form allows no safe edit. Its kind is ErrorKind::Limit.
-tl::unexpected<Error> refuseToChange(const std::string& file);
+std::unexpected<Error> refuseToChange(const std::string& file);
 
 using YamlChange = std::function<Status(edit::YamlEditor& editor)>;
 /// Returns the file `text` after `change` has edited the innermost document of `place`.

@@ -1,7 +1,6 @@
 #include "deploy/fields/field_table.h"
 
 #include "base/i18n.h"
-#include "base/ranges.h"
 #include "base/text.h"
 #include "settings/yaml_values.h"
 
@@ -20,7 +19,7 @@ std::string joinFieldPath(std::string_view parent, std::string_view name)
 bool changesNothing(const yaml::Node& value, const std::vector<std::string>& neutralValues)
 {
     if (value.kind == yaml::Node::Kind::Scalar)
-        return value.scalar.empty() || containsValue(neutralValues, value.scalar);
+        return value.scalar.empty() || std::ranges::contains(neutralValues, value.scalar);
     const yaml::Node* enabled = memberOf(&value, "enabled");
     const auto isUnset = [](const yaml::Member& member) { return changesNothing(member.value, {}); };
     return (enabled != nullptr && enabled->scalar == "false") ||

@@ -8,7 +8,7 @@
 #include "deploy/sources/folders.h"
 #include "deploy/sources/kubernetes/charts.h"
 #include "deploy/sources/kubernetes/cluster_context.h"
-#include "deploy/sources/kubernetes/operator.h"
+#include "deploy/sources/kubernetes/operator/operator.h"
 #include "deploy/sources/kubernetes/workload_facts.h"
 #include "deploy/sources/other_tools.h"
 #include "deploy/sources/readers.h"

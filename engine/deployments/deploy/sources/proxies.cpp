@@ -1,6 +1,7 @@
 #include "deploy/sources/proxies.h"
 
 #include "base/i18n.h"
+#include "base/text.h"
 
 #include <algorithm>
 #include <array>
@@ -39,17 +40,6 @@ bool isHostNameCharacter(char c)
 {
     return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9') || c == '-' || c == '_' ||
         c == '.';
-}
-
-/// Returns true if `name` occurs in `text` as a complete host name.
-bool mentionsHost(std::string_view text, std::string_view name)
-{
-    for (auto at = text.find(name); at != std::string_view::npos; at = text.find(name, at + 1)) {
-        const auto end = at + name.size();
-        if ((at == 0 || !isHostNameCharacter(text[at - 1])) && (end == text.size() || !isHostNameCharacter(text[end])))
-            return !name.empty();
-    }
-    return false;
 }
 
 /// Returns the text of each backend group in a proxy configuration.
@@ -130,8 +120,9 @@ void addProxyFrontends(Deployment& deployment, std::size_t firstServer)
                         std::vector<std::string> backends;
                         for (const DeployedServer& backend : servers)
                             if (backend.kind == kind && backend.site == server.site &&
-                                std::ranges::any_of(
-                                    backend.names, [&](const auto& name) { return mentionsHost(group, name); }))
+                                std::ranges::any_of(backend.names, [&](const auto& name) {
+                                    return containsWholeWord(group, name, isHostNameCharacter);
+                                }))
                                 backends.push_back(backend.name);
                         if (!backends.empty())
                             addProxyFrontend(deployment, server, backends, file, group);

@@ -3,10 +3,10 @@
 #include "base/edit/yaml_nodes.h"
 #include "base/i18n.h"
 #include "base/text.h"
-#include "deploy/sources/kubernetes/alertmanager_configs.h"
 #include "deploy/sources/kubernetes/charts.h"
 #include "deploy/sources/kubernetes/manifest.h"
-#include "deploy/sources/kubernetes/operator.h"
+#include "deploy/sources/kubernetes/operator/alertmanager_configs.h"
+#include "deploy/sources/kubernetes/operator/operator.h"
 #include "settings/yaml_values.h"
 
 #include <algorithm>

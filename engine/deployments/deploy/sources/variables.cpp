@@ -1,5 +1,6 @@
 #include "deploy/sources/variables.h"
 
+#include "base/ascii.h"
 #include "base/i18n.h"
 #include "base/text.h"
 
@@ -15,11 +16,6 @@ constexpr int nestingMax = 20; ///< Maximum depth of nested expansions: ${A:-${B
 /// unknown.
 constexpr std::size_t growthBytesMax = 16 * 1024;
 constexpr std::size_t variablesMax = 10'000; ///< Maximum number of variables read from one file.
-
-bool isVariableNameCharacter(char c)
-{
-    return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9') || c == '_';
-}
 
 /// Implements interpolateVariables() and tracks whether all variables could be resolved.
 class VariableExpander {
@@ -67,7 +63,7 @@ public:
 private:
     static std::string_view takeName(std::string_view& text)
     {
-        const auto* const end = std::ranges::find_if_not(text, isVariableNameCharacter);
+        const auto* const end = std::ranges::find_if_not(text, isAsciiWordCharacter);
         const auto name = text.substr(0, static_cast<std::size_t>(end - text.begin()));
         text.remove_prefix(name.size());
         return name;

@@ -3,7 +3,7 @@
 #include "alertmanager/defaults.h"
 #include "base/durations.h"
 #include "base/edit/yaml_nodes.h"
-#include "deploy/sources/kubernetes/operator_keys.h"
+#include "deploy/sources/kubernetes/operator/operator_keys.h"
 #include "export/configuration/disabled_settings.h"
 #include "export/configuration/heartbeat_routes.h"
 #include "export/configuration/pair_needs.h"

@@ -1,7 +1,6 @@
 // Decides which command-line flags of a deployment are carried over to its export.
 
 #include "alertmanager/options.h"
-#include "base/ranges.h"
 #include "base/text.h"
 #include "deploy/upstream_releases.h"
 #include "export/plan.h"
@@ -145,7 +144,7 @@ std::vector<std::string> convertFeatureFlags(std::string_view value, const Expor
         const bool isUnknown =
             support == prometheus::FeatureSupport::Unknown && (known != nullptr || release.isDebianBuild());
         const bool keepsRelease = release.source == ExportRelease::Source::Input;
-        if (containsValue(ignoredFeatures, feature) ||
+        if (std::ranges::contains(ignoredFeatures, feature) ||
             (!keepsRelease && support == prometheus::FeatureSupport::AlwaysOn))
             continue;
         if (!keepsRelease && replacement && replacement->existsIn(release.number()))

@@ -1,6 +1,5 @@
 #include "export/configuration/disabled_settings.h"
 
-#include "base/ranges.h"
 #include "base/utf8.h"
 
 #include <algorithm>
@@ -121,8 +120,9 @@ std::optional<YamlElement> findElementByKey(
             continue; // defined elsewhere, by a merge or an alias
         if (matches(member.key))
             return YamlElement{.key = &member.key, .value = &member.value, .parent = &node};
-        if (auto found = containsValue(freeFormMapKeys, member.key.text()) ? std::nullopt
-                                                                           : findElementByKey(member.value, matches))
+        if (auto found = std::ranges::contains(freeFormMapKeys, member.key.text())
+                ? std::nullopt
+                : findElementByKey(member.value, matches))
             return found;
     }
     return std::nullopt;

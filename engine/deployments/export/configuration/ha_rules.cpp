@@ -1,7 +1,6 @@
 // Generates the alerting rules with which an exported setup monitors itself.
 
 #include "base/durations.h"
-#include "base/ranges.h"
 #include "base/text.h"
 #include "export/configuration/pair_needs.h"
 #include "export/configuration/rule_tests.h"
@@ -254,7 +253,7 @@ std::vector<RuleScenario> listRuleScenarios(const ExportPlan& plan, const HaRule
     RuleScenario deadMachine{.name = "A dead machine gives no second alert"};
     for (const AddedAlertCause& cause : addedAlertCauses) {
         const auto faulty = seriesOfCause(cause, options, true);
-        if (containsValue(
+        if (std::ranges::contains(
                 std::array<std::string_view, 3>{"PrometheusDown", "AlertmanagerAlone", "PrometheusCannotNotify"},
                 cause.alert))
             deadMachine.series.insert(deadMachine.series.end(), faulty.begin(), faulty.end());

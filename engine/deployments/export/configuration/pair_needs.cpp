@@ -3,7 +3,6 @@
 #include "base/durations.h"
 #include "base/edit/yaml_nodes.h"
 #include "base/gotext.h"
-#include "base/ranges.h"
 #include "base/regex.h"
 #include "base/text.h"
 #include "base/url.h"
@@ -29,7 +28,8 @@ void collectAddresses(const yaml::Node& node, std::string_view key, std::set<std
         {"api_server", "host", "names", "replacement", "server", "servers", "smarthost", "smtp_smarthost", "targets"});
     static constexpr auto linkKeys = std::to_array<std::string_view>({"actions", "annotations", "avatar_url",
         "client_url", "details", "groups", "icon_url", "image_url", "labels", "thumb_url"});
-    if (containsValue(linkKeys, key) || memberText(&node, "target_label") == "instance") // only people read these
+    if (std::ranges::contains(linkKeys, key) ||
+        memberText(&node, "target_label") == "instance") // only people read these
         return;
     for (const yaml::Node& item : node.items)
         collectAddresses(item, key, out);
@@ -39,7 +39,7 @@ void collectAddresses(const yaml::Node& node, std::string_view key, std::set<std
     // A probe's exporter is in a replacement. The URLs that it probes are its own business.
     if (key == "replacement" ? lint::parseHostAndPort(node.scalar).port != 0 && !isUrl
             : isUrl          ? key.ends_with("url") || key == "server" || key == "api_server"
-                             : !node.scalar.empty() && containsValue(addressKeys, key))
+                             : !node.scalar.empty() && std::ranges::contains(addressKeys, key))
         out.insert(authorityOf(node.scalar));
 }
 
@@ -54,12 +54,12 @@ std::string formatAnonymousHttpConfig(const yaml::Node* inherited)
     if (inherited == nullptr)
         return {};
     yaml::Node own = *inherited;
-    std::size_t removedCount = std::erase_if(
-        own.members, [](const yaml::Member& member) { return !containsValue(connectionKeys, member.key.scalar); });
+    std::size_t removedCount = std::erase_if(own.members,
+        [](const yaml::Member& member) { return !std::ranges::contains(connectionKeys, member.key.scalar); });
     for (auto& [key, value] : own.members)
         if (key.scalar == "tls_config")
-            removedCount += std::erase_if(
-                value.members, [](const yaml::Member& member) { return !containsValue(trustKeys, member.key.scalar); });
+            removedCount += std::erase_if(value.members,
+                [](const yaml::Member& member) { return !std::ranges::contains(trustKeys, member.key.scalar); });
     if (removedCount == 0)
         return {};
     // In block style, an export finds the credentials of the proxy as it does those in the user's own lines.

@@ -75,6 +75,7 @@ enum class PairFeature {
     ClusterFlags, ///< --cluster.peer and its kin.
     RouteMatchers, ///< `matchers` in a route.
     SeveralListenAddresses, ///< A repeated --web.listen-address.
+    WebhookUrlFile, ///< `url_file` in a webhook.
     LabelVariables, ///< ${NAME} in external labels.
 };
 bool hasFeature(deploy::ServerKind kind, const deploy::Version& release, PairFeature feature);

@@ -1,7 +1,6 @@
 #include "export/configuration/prometheus_edits.h"
 
 #include "base/edit/yaml_nodes.h"
-#include "base/ranges.h"
 #include "base/text.h"
 #include "base/url.h"
 #include "export/configuration/pair_needs.h"

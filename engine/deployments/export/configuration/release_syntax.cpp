@@ -18,6 +18,8 @@ std::optional<deploy::Version> findFirstRelease(deploy::ServerKind kind, PairFea
         return isPrometheus ? std::nullopt : std::optional(Version{.minor = 22});
     case PairFeature::SeveralListenAddresses:
         return isPrometheus ? Version{.major = 2, .minor = 55} : Version{.minor = 25};
+    case PairFeature::WebhookUrlFile:
+        return isPrometheus ? std::nullopt : std::optional(Version{.minor = 26});
     case PairFeature::LabelVariables:
         return isPrometheus ? std::optional(Version{.major = 2, .minor = 27}) : std::nullopt;
     }

@@ -1,7 +1,6 @@
 #include "export/configuration/rule_migrations.h"
 
 #include "base/gotext.h"
-#include "base/ranges.h"
 #include "base/regex.h"
 #include "base/text.h"
 #include "export/configuration/reasons.h"
@@ -36,7 +35,7 @@ void migrateHoltWinters(deploy::AnnotatedLine& line, bool isUpgrade, ExportPlan&
     const std::string flag = "--enable-feature=promql-experimental-functions";
     std::string text = line.text;
     replaceAll(text, isUpgrade ? oldName : newName, isUpgrade ? newName : oldName);
-    if (isUpgrade && text != line.text && !containsValue(plan.prometheus.arguments, flag))
+    if (isUpgrade && text != line.text && !std::ranges::contains(plan.prometheus.arguments, flag))
         plan.prometheus.arguments.push_back(flag);
     replaceLine(line, std::move(text), reasons::renamedSetting);
 }
@@ -50,7 +49,7 @@ std::string patternWithNormalizedNumbers(const std::string& numbers, bool isUpgr
     for (std::size_t i = 0; i < count; ++i)
         if (const auto number = goParseFloat(spellings[i]))
             if (auto normalized = isUpgrade ? exposition::openMetricsFloat(*number) : goFormatG(*number);
-                !containsValue(spellings, normalized))
+                !std::ranges::contains(spellings, normalized))
                 spellings.push_back(std::move(normalized));
     std::string out = spellings.size() == count ? "" : joined(spellings, "|");
     replaceAll(out, "+", "[+]");

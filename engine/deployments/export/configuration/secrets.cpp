@@ -3,19 +3,22 @@
 
 #include "alertmanager/traits.h"
 #include "base/edit/yaml_nodes.h"
+#include "base/hash.h"
 #include "base/text.h"
 #include "base/url.h"
-#include "deploy/sources/kubernetes/operator_keys.h"
+#include "deploy/sources/kubernetes/operator/operator_keys.h"
 #include "export/configuration/reasons.h"
 #include "export/documents/markdown.h"
 #include "export/plan.h"
 #include "export/review/missing_values.h"
 #include "redact/field.h"
 #include "redact/messages.h"
+#include "redact/patterns.h"
 
 #include <algorithm>
 #include <array>
 #include <cctype>
+#include <functional>
 #include <map>
 #include <optional>
 #include <utility>
@@ -116,16 +119,26 @@ std::string placeholderFor(const std::string& key)
     return key.ends_with("url") ? "https://" + std::string(secretPlaceholder) + "/" : std::string(secretPlaceholder);
 }
 
+/// Returns a receiver's name in ASCII, which the keys of a Kubernetes Secret need. Names in other scripts are told
+/// apart by a hash, which stays the same in a later export.
+std::string spellReceiverName(std::string name)
+{
+    constexpr std::size_t hashLength = 6;
+    if (std::ranges::any_of(name, [](unsigned char c) { return c > 0x7F; })) {
+        const std::string words = joined(redact::splitWords(name), "-");
+        return (words.empty() ? "receiver" : words) + "-" + sha256Hex(name).substr(0, hashLength);
+    }
+    std::ranges::replace_if(name, std::not_fn(redact::isAlphanumeric), '-');
+    return name;
+}
+
 /// Returns the name of the file that holds `secret` in the export. The name is the setting's YAML key. For a receiver's
 /// setting, the receiver's name is prepended: "pager-routing_key".
 std::string secretFileName(const deploy::YamlEditor& file, const SecretSetting& secret)
 {
-    std::string name;
-    if (secret.path.size() > 2 && secret.path.front() == "receivers")
-        if (const yaml::Node* receiver = file.at({"receivers", secret.path[1], "name"}))
-            for (const char c : receiver->scalar)
-                name += (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9') ? c : '-';
-    return name.empty() ? secret.path.back() : name + "-" + secret.path.back();
+    const bool isOfReceiver = secret.path.size() > 2 && secret.path.front() == "receivers";
+    const std::string name = isOfReceiver ? memberText(file.at({"receivers", secret.path[1]}), "name") : "";
+    return name.empty() ? secret.path.back() : spellReceiverName(name) + "-" + secret.path.back();
 }
 
 /// Returns a text such as "the `routing_key` of the receiver `pager`".
@@ -154,8 +167,7 @@ bool isPublicUrl(const ExportPlan& plan, const SecretSetting& secret)
     const bool isInternalService =
         isLabReceiverUrl(plan, secret.value) || std::ranges::count(plan.otherServiceNames, url->host) > 0;
     return (key == "url" ? isInternalService : key.ends_with("api_url") && url->path.starts_with("/api/")) &&
-        redact::Redactor({.scope = redact::RedactionScope::Recognized}).redactValue({}, "webhook_url", secret.value) ==
-        secret.value;
+        !redact::isSecretWebhookUrl(secret.value);
 }
 
 /// Returns whether the exported server can read the secret from a file.

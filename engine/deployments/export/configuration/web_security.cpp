@@ -1,7 +1,6 @@
 // Carries the servers' TLS settings and passwords over to an export, with the settings that their clients need.
 
 #include "base/edit/yaml_nodes.h"
-#include "base/ranges.h"
 #include "export/plan.h"
 #include "export/targets/writers.h"
 #include "lint/server_facts.h"
@@ -45,7 +44,7 @@ yaml::Node findClientSettings(const ExportPlan& plan, const ServerGroup& group)
             if (connectsToGroup(plan, group, entry) &&
                 (memberText(&entry, "scheme") == "https" || yaml::memberOf(&entry, "basic_auth") != nullptr)) {
                 std::erase_if(entry.members,
-                    [](const yaml::Member& member) { return !containsValue(clientKeys, member.key.scalar); });
+                    [](const yaml::Member& member) { return !std::ranges::contains(clientKeys, member.key.scalar); });
                 return entry;
             }
     return {};

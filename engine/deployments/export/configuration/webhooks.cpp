@@ -2,7 +2,6 @@
 // and routes the heartbeat.
 
 #include "base/edit/yaml_nodes.h"
-#include "base/ranges.h"
 #include "base/text.h"
 #include "base/url.h"
 #include "export/configuration/heartbeat_routes.h"
@@ -54,7 +53,7 @@ bool isLabNodeUrl(const ExportPlan& plan, const std::string& url)
 {
     const auto parsed = parseUrl(url);
     return isLabReceiverUrl(plan, url) ||
-        (plan.hasLabNodes && parsed && containsValue(plan.otherServiceNames, parsed->host));
+        (plan.hasLabNodes && parsed && std::ranges::contains(plan.otherServiceNames, parsed->host));
 }
 
 /// Removes the receiver with which a design started, if it only notifies the lab and has lost its last route.

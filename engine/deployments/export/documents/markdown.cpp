@@ -1,7 +1,6 @@
 #include "export/documents/markdown.h"
 
 #include "base/display_escape.h"
-#include "base/ranges.h"
 
 #include <algorithm>
 
@@ -25,7 +24,7 @@ std::string escapeMarkdownLine(std::string_view note)
             i = close;
             continue;
         }
-        if (containsValue(std::string_view("\\`*[<&~"), text[i]) || (text[i] == '_' && out.ends_with(' ')))
+        if (std::ranges::contains(std::string_view("\\`*[<&~"), text[i]) || (text[i] == '_' && out.ends_with(' ')))
             out += '\\';
         out += text[i];
     }

@@ -1,6 +1,5 @@
 #include "export/documents/shipped_tests.h"
 
-#include "base/ranges.h"
 #include "base/shell_quote.h"
 #include "base/text.h"
 #include "export/documents/promtool_features.h"
@@ -105,7 +104,7 @@ std::string renderRouteTests(const ExportPlan& plan, const ConfigFiles& files, c
     std::set<std::string> lines;
     for (const RouteExample& example : examples)
         if (const std::string receivers = joined(example.receivers, ",");
-            !receivers.empty() && !containsValue(receivers, '\n'))
+            !receivers.empty() && !std::ranges::contains(receivers, '\n'))
             lines.insert("expect " + quotedForShell(receivers) + example.arguments + "\n");
     return header + joined(lines, "");
 }
@@ -129,6 +128,7 @@ std::string numberedSuffix(std::size_t index) { return index == 0 ? "" : "-" + s
 std::vector<std::pair<std::string, std::size_t>> listConfigFolders(const ExportPlan& plan, const ServerGroup& group)
 {
     std::vector<std::pair<std::string, std::size_t>> out;
+    out.reserve(group.size());
     for (std::size_t i = 0; i < group.size(); ++i)
         out.emplace_back(
             plan.platform.hasOperator ? "." : configFolderOf(plan, group, i), group.areFilesShared() ? 0 : i);

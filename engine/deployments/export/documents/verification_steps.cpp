@@ -113,6 +113,7 @@ private:
         const ServerGroup& group = m_plan.alertmanager;
         const bool isPerMachine = m_plan.platform.hasMachines && !m_plan.platform.isForDebian;
         std::vector<std::string> commands;
+        commands.reserve(group.size());
         for (std::size_t i = 0; i < (isPerMachine ? 1 : group.size()); ++i)
             commands.push_back(amtoolIn(group.members[i]) + testAlertArguments("TryIt"));
         std::string description = "Send a test alert";

@@ -1,7 +1,9 @@
 #include "export/review/alert_routing.h"
 
-#include "export/review/monitored_targets.h"
+#include "base/append_unique.h"
+#include "export/review/alerting_setup.h"
 #include "promql/engine.h"
+#include "settings/metric_sources.h"
 
 #include <algorithm>
 #include <map>
@@ -24,6 +26,13 @@ const deploy::DeployedRoute* findFallbackRoute(const deploy::DeployedRoute& root
         : nullptr;
 }
 
+/// A class of targets for which a rule can fire.
+struct RuleTargets {
+    std::size_t index = 0; ///< Into AlertRouting::targets.
+    bool isLikely = true;
+    std::vector<const AlertSender*> senders = {}; ///< The servers that scrape them and have the rule.
+};
+
 class RoutingEvaluator {
 public:
     explicit RoutingEvaluator(const AlertingSetup& setup)
@@ -41,9 +50,11 @@ public:
         for (const DeployedRule* rule : rules)
             conditions.push_back(
                 deploy::AlertCondition::alternativesOf(promql::parseOfAnyRelease(rule->text.expression).get()));
-        const MonitoredTargets targets(m_setup, listSeparatingMatchers(conditions, detail));
-        m_out.targets = targets.classes();
-        m_out.jobsWithoutExporter = targets.listJobsWithoutExporter();
+        const auto matchers = listSeparatingMatchers(conditions, detail);
+        for (const AlertSender& sender : m_setup.senders()) {
+            addTargets(sender, deploy::classifyTargets(sender.targets, matchers));
+            addTargets(sender, sender.discoveredTargets);
+        }
         const std::size_t classesMax = routedAlertsMax / std::clamp<std::size_t>(rules.size(), 1, routedAlertsMax);
         std::map<std::string, std::size_t> indexByName;
         for (std::size_t i = 0; i < rules.size(); ++i) {
@@ -51,7 +62,7 @@ public:
             if (isNew)
                 m_out.rules.push_back({.name = rules[i]->title, .isAdded = rules[i]->isAdded});
             for (const deploy::AlertCondition& condition : conditions[i])
-                addAlerts(*rules[i], condition, targets, classesMax, m_out.rules[entry->second]);
+                addAlerts(*rules[i], condition, classesMax, m_out.rules[entry->second]);
         }
         explainUnreachedRoutes();
         return std::move(m_out);
@@ -113,8 +124,48 @@ private:
         return out;
     }
 
-    void addAlerts(const DeployedRule& rule, const deploy::AlertCondition& condition, const MonitoredTargets& targets,
-        std::size_t classesMax, RoutedRule& out)
+    /// Adds the classes of one server, and merges those that another server has too.
+    void addTargets(const AlertSender& sender, const std::vector<deploy::TargetClass>& classes)
+    {
+        for (const deploy::TargetClass& targets : classes) {
+            const auto [entry, isNew] = m_classByKey.try_emplace({targets.job, targets.labels}, m_out.targets.size());
+            if (isNew) {
+                m_out.targets.push_back(targets);
+                m_sendersByClass.emplace_back();
+            }
+            deploy::TargetClass& known = m_out.targets[entry->second];
+            if (known.addresses != targets.addresses)
+                for (const std::string& address : targets.addresses)
+                    appendUnique(known.addresses, address);
+            m_sendersByClass[entry->second].insert(&sender);
+            for (const deploy::TargetProgram& program : targets.programs) {
+                known.programs.insert(program);
+                if (!program.isKnown() && !program.isDiscovered)
+                    m_out.jobsWithoutExporter.insert(targets.job);
+            }
+        }
+    }
+
+    std::vector<RuleTargets> findTargetsOf(
+        const DeployedRule& rule, const deploy::AlertCondition& condition, bool isRecorded) const
+    {
+        std::vector<const deploy::TargetClass*> candidates;
+        for (std::size_t i = 0; i < m_out.targets.size() && !condition.firesWithoutSeries(); ++i)
+            if (std::ranges::any_of(
+                    rule.senders, [&](const AlertSender* sender) { return m_sendersByClass[i].contains(sender); }))
+                candidates.push_back(&m_out.targets[i]);
+        std::vector<RuleTargets> out;
+        for (const deploy::MetricSource& source : deploy::findMetricSources(candidates, condition, isRecorded)) {
+            const auto index = static_cast<std::size_t>(candidates[source.index] - m_out.targets.data());
+            out.push_back({.index = index, .isLikely = source.isLikely});
+            std::ranges::copy_if(rule.senders, std::back_inserter(out.back().senders),
+                [&](const AlertSender* sender) { return m_sendersByClass[index].contains(sender); });
+        }
+        return out;
+    }
+
+    void addAlerts(
+        const DeployedRule& rule, const deploy::AlertCondition& condition, std::size_t classesMax, RoutedRule& out)
     {
         const auto add = [&](RoutedAlert alert, const model::Labels& target, const auto& senders) {
             alert.series = condition.retainedLabels(condition.seriesOf(target, {}));
@@ -131,7 +182,7 @@ private:
                 return deploy::readsRuleResults(*sender->server->prometheus, condition.metric());
             });
         out.isExact = out.isExact && !isRecorded && (condition.isExact() || !condition.selectsSeries());
-        auto found = targets.findTargetsOf(rule, condition, isRecorded);
+        auto found = findTargetsOf(rule, condition, isRecorded);
         if (found.size() > classesMax) {
             found = sampleTargets(std::move(found), classesMax);
             out.isComplete = false;
@@ -139,7 +190,8 @@ private:
         for (const RuleTargets& entry : found)
             add({.targets = entry.index, .isLikely = entry.isLikely}, m_out.targets[entry.index].labels, entry.senders);
         const bool needsTargets =
-            condition.selectsTargets() && !condition.firesWithoutSeries() && !isRecorded && !rule.isAdded;
+            (condition.selectsTargets() || deploy::findMissingExporter(m_out.targets, condition) != nullptr) &&
+            !condition.firesWithoutSeries() && !isRecorded && !rule.isAdded;
         if (found.empty() && !(needsTargets && std::ranges::all_of(rule.senders, &AlertSender::areTargetLabelsKnown)))
             add({.targets = std::nullopt}, {}, rule.senders);
     }
@@ -190,6 +242,8 @@ private:
     /// Each route with its row, by its number in AlertDelivery::routes.
     std::vector<std::pair<const deploy::DeployedRoute*, std::size_t>> m_routes;
     std::set<const deploy::DeployedRoute*> m_reached;
+    std::map<std::pair<std::string, model::Labels>, std::size_t> m_classByKey; ///< By job and labels.
+    std::vector<std::set<const AlertSender*>> m_sendersByClass;
     std::vector<std::size_t> m_rankByClass; ///< Filled by sampleTargets().
 };
 

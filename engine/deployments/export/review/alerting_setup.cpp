@@ -1,11 +1,11 @@
 #include "export/review/alerting_setup.h"
 
 #include "base/edit/yaml_nodes.h"
-#include "base/ranges.h"
 #include "base/text.h"
 #include "deploy/upstream_releases.h"
 #include "export/plan.h"
 #include "export/review/matcher_examples.h"
+#include "lint/network/address_resolver.h"
 #include "lint/server_facts.h"
 #include "settings/alert_condition.h"
 #include "settings/alert_labels.h"
@@ -33,6 +33,7 @@ void addSenderJobs(const yaml::Node& root, AlertSender& out)
         if (!job.targets.discoveryKeys.empty()) {
             deploy::TargetClass& targets = out.discoveredTargets.emplace_back();
             targets.job = job.name.value;
+            targets.programs.insert({.isDiscovered = true});
             if (std::ranges::none_of(yaml::itemsOf(nodeAt(root, job.path), "relabel_configs"), setsJob))
                 targets.labels.set("job", targets.job);
         }
@@ -40,13 +41,14 @@ void addSenderJobs(const yaml::Node& root, AlertSender& out)
     }
 }
 
-AlertSender makeAlertSender(const deploy::DeployedServer& server, const ExportRelease& release)
+AlertSender makeAlertSender(
+    const deploy::DeployedServer& server, const ExportRelease& release, const lint::AddressResolver& resolver)
 {
     const prometheus::Traits& traits = prometheus::closestRelease(release.number());
     AlertSender out{.server = &server, .release = &traits, .semantics = *traits.semantics};
     const auto hasFeature = [&](std::string_view name) {
         return std::ranges::any_of(server.flagsNamed("enable-feature"),
-            [&](const deploy::SourceValue* flag) { return containsValue(splitAt(flag->value, ','), name); });
+            [&](const deploy::SourceValue* flag) { return std::ranges::contains(splitAt(flag->value, ','), name); });
     };
     out.semantics.hasExperimentalFunctions = hasFeature("promql-experimental-functions");
     out.semantics.allowsDurationExpressions |= hasFeature("promql-duration-expr");
@@ -55,7 +57,8 @@ AlertSender makeAlertSender(const deploy::DeployedServer& server, const ExportRe
     for (const deploy::ServerFile* file : files)
         if (file->document.root)
             addSenderJobs(*file->document.root, out);
-    out.targets = deploy::listStaticTargets(out.jobs, traits.addsDefaultPort && !hasFeature("no-default-scrape-port"));
+    out.targets = deploy::listStaticTargets(
+        out.jobs, traits.addsDefaultPort && !hasFeature("no-default-scrape-port"), resolver.makeServerLookup(server));
     out.areTargetLabelsKnown =
         !out.targets.empty() && out.discoveredTargets.empty() && deploy::areTargetLabelsKnown(*server.prometheus);
     const auto expanded = lint::externalLabelsOf(server);
@@ -88,7 +91,7 @@ void collectRouteExamples(
 
 model::Labels groupLabelsOn(const deploy::DeployedRoute& route, const model::Labels& alert)
 {
-    if (containsValue(route.groupBy, "..."))
+    if (std::ranges::contains(route.groupBy, "..."))
         return alert;
     model::Labels out;
     for (const std::string& name : route.groupBy)
@@ -102,11 +105,13 @@ AlertingSetup::AlertingSetup(const deploy::Deployment& deployment, const std::st
     const std::optional<ExportRelease>& prometheusRelease)
     : m_deployment(deployment)
 {
+    const lint::AddressResolver resolver(deployment);
     std::set<std::string> routerTexts;
     for (const deploy::DeployedServer& server : deployment.servers) {
         const deploy::ServerFile* main = server.kind == deploy::ServerKind::Other ? nullptr : mainConfigFile(server);
         if (main != nullptr && server.prometheus)
-            m_senders.push_back(makeAlertSender(server, prometheusRelease.value_or(assumedReleaseOf(server))));
+            m_senders.push_back(
+                makeAlertSender(server, prometheusRelease.value_or(assumedReleaseOf(server)), resolver));
         else if (main != nullptr && server.alertmanager && routerTexts.insert(main->document.text).second)
             addRouter(server);
     }

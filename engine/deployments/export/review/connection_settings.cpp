@@ -2,8 +2,8 @@
 
 #include "base/edit/yaml_nodes.h"
 #include "base/i18n.h"
-#include "base/ranges.h"
 
+#include <algorithm>
 #include <array>
 #include <set>
 
@@ -27,7 +27,7 @@ void collectClientSettings(const yaml::Node* node, const SettingNames& variables
         const std::string name = key.scalar.substr(0, key.scalar.rfind("_file"));
         if (value.isNull() || value.scalar == "false")
             continue;
-        if (containsValue(keys, name))
+        if (std::ranges::contains(keys, name))
             out.insert(name);
         if (name == "tls_config" || name == "oauth2")
             collectClientSettings(&value, variables, out);

@@ -1,7 +1,6 @@
 // Finds the addresses in the exported configuration that lead nowhere after the export.
 
 #include "base/edit/yaml_nodes.h"
-#include "base/ranges.h"
 #include "base/url.h"
 #include "export/configuration/pair_needs.h"
 #include "export/configuration/reasons.h"
@@ -9,7 +8,7 @@
 #include "export/documents/markdown.h"
 #include "export/plan.h"
 #include "export/review/missing_values.h"
-#include "lint/address_resolver.h"
+#include "lint/network/address_resolver.h"
 #include "lint/server_facts.h"
 
 #include <algorithm>
@@ -90,7 +89,7 @@ std::string explainDeadAddress(
         plan.originalAddresses->resolve(server, {.value = address, .location = {}}, deploy::ServerKind::Other);
     // A name that did not resolve in the input, or only through an external network.
     const auto isMeant = [&host = host](const deploy::DeployedServer* other) {
-        return other->name == host || containsValue(other->names, host);
+        return other->name == host || std::ranges::contains(other->names, host);
     };
     const bool isInSameCluster = wasInCluster && plan.platform.isKubernetes; // its Services remain
     if (std::ranges::any_of(resolved.servers, isLeftBehind)

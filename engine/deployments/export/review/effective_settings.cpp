@@ -2,7 +2,6 @@
 
 #include "base/durations.h"
 #include "base/edit/yaml_nodes.h"
-#include "base/ranges.h"
 #include "base/text.h"
 #include "deploy/sources/kubernetes/charts.h"
 #include "export/file_index.h"
@@ -140,7 +139,7 @@ std::map<std::string, std::string> effectiveFlagsOf(const deploy::DeployedServer
     std::map<std::string, std::set<std::string>> values;
     for (const deploy::ServerFlag& flag : server.flags)
         for (const std::string& value : splitAt(flag.value.value, flag.name == "enable-feature" ? ',' : '\n'))
-            if (!containsValue(platformFlags, flag.name) && value != "expand-external-labels" &&
+            if (!std::ranges::contains(platformFlags, flag.name) && value != "expand-external-labels" &&
                 value != prometheus::skipUnsupportedFeature)
                 values[flag.name == "storage.tsdb.retention" ? flag.name + ".time" : flag.name].insert(
                     value.empty() ? "on" : value);
@@ -164,7 +163,7 @@ std::map<std::string, std::string> entryPointsOf(
         out[(port.address.empty() ? "port " : port.address + ":") +
             std::to_string(port.hostPort != 0 ? port.hostPort : port.port)];
     for (const deploy::ServiceFrontend& frontend : deployment.frontends)
-        if (!frontend.names.empty() && containsValue(frontend.servers, server.name) &&
+        if (!frontend.names.empty() && std::ranges::contains(frontend.servers, server.name) &&
             frontend.names.front() != server.name)
             out[frontend.names.front()];
     return out;
@@ -177,7 +176,7 @@ void addPlatformSettings(
         {"ARGS", "HOSTNAME", "POD_IP", "POD_NAME", "REPLICA", deploy::zoneVariable, debianReleaseVariable});
     std::map<std::string, std::string> variables;
     for (const auto& [name, variable] : server.environment)
-        if (!containsValue(identityVariables, name))
+        if (!std::ranges::contains(identityVariables, name))
             variables[name] = variable.value;
     std::map<std::string, std::string> storage{{"size", server.storage.claimSize},
         {"class", server.storage.storageClass},

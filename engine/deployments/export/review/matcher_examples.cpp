@@ -1,7 +1,5 @@
 #include "export/review/matcher_examples.h"
 
-#include "base/ranges.h"
-
 #include <algorithm>
 #include <string>
 
@@ -16,10 +14,10 @@ std::string takeAtom(std::string_view& pattern)
     std::size_t length = 1;
     std::string out(first == '^' || first == '$' ? 0 : 1, first);
     if (first == '\\' && pattern.size() > 1) {
-        out = containsValue(std::string_view("dwS"), pattern[1]) ? '1' : pattern[1];
+        out = std::ranges::contains(std::string_view("dwS"), pattern[1]) ? '1' : pattern[1];
         length = 2;
     } else if (first == '[' && pattern.size() > 2) {
-        out = containsValue(std::string_view("^\\["), pattern[1]) ? '1' : pattern[1];
+        out = std::ranges::contains(std::string_view("^\\["), pattern[1]) ? '1' : pattern[1];
         length = std::min(pattern.find(']', 2), pattern.size() - 1) + 1;
     }
     pattern.remove_prefix(length);

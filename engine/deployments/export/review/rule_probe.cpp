@@ -1,7 +1,6 @@
 #include "export/review/rule_probe.h"
 
 #include "base/gotext.h"
-#include "base/ranges.h"
 #include "export/review/matcher_examples.h"
 #include "exposition/page_writer.h"
 #include "prometheus/template/expander.h"
@@ -43,7 +42,7 @@ void collectRuleInputs(const AlertingSetup& setup, const promql::Expr& expr, std
         return std::min(lookBack + std::clamp<std::int64_t>(more, 0, probeWindowMaxMs), probeWindowMaxMs);
     };
     if (const auto* number = expr.as<promql::NumberLiteral>();
-        number != nullptr && std::isfinite(number->value) && !containsValue(out.numbers, number->value))
+        number != nullptr && std::isfinite(number->value) && !std::ranges::contains(out.numbers, number->value))
         out.numbers.push_back(number->value);
     if (const auto* range = expr.as<promql::MatrixSelector>())
         out.addRange(range->range, lookBack = extended(range->range));
@@ -62,7 +61,7 @@ void collectRuleInputs(const AlertingSetup& setup, const promql::Expr& expr, std
     inherited.insert(inherited.begin(), selector->matchers.begin(), selector->matchers.end());
     const auto& rules = setup.rulesNamed(selector->name);
     if (rules.empty() || rules.front().text.isAlert) {
-        if (out.selectors.size() < probeSelectorsMax && !containsValue(out.selectors, inherited))
+        if (out.selectors.size() < probeSelectorsMax && !std::ranges::contains(out.selectors, inherited))
             out.selectors.push_back(std::move(inherited));
         return;
     }
@@ -223,7 +222,7 @@ public:
         tsdb::Head head;
         store(stored, head);
         auto value = isValid() ? m_engine.instant(head, *m_expression, probeTimeMs) : fail(ErrorKind::InvalidInput, {});
-        const auto results = value ? prometheus::asVector(std::move(*value)) : tl::unexpected(value.error());
+        const auto results = value ? prometheus::asVector(std::move(*value)) : std::unexpected(value.error());
         if (!results || results->empty())
             return std::nullopt;
         model::Labels out = std::ranges::min(*results, {}, &promql::VectorSample::metric).metric;

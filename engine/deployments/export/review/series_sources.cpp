@@ -2,7 +2,6 @@
 
 #include "base/edit/yaml_nodes.h"
 #include "base/i18n.h"
-#include "base/ranges.h"
 #include "base/text.h"
 #include "export/review/connection_settings.h"
 #include "export/review/missing_values.h"
@@ -195,7 +194,7 @@ private:
         // Replicas with different files get those of the first one.
         if (m_plan.prometheus.areFilesShared() && &server != m_plan.prometheus.members.front().server)
             for (const deploy::SourceValue& target : job.targets.staticTargets)
-                if (!isServer(target.value) && !containsValue(target.value, '@') && // a password may be removed
+                if (!isServer(target.value) && !std::ranges::contains(target.value, '@') && // a password may be removed
                     !m_exportedJobs.at(name).contains(target.value))
                     return addLost({.job = name}, lost);
         if (m_droppedSettings.contains(name))
@@ -204,7 +203,7 @@ private:
         const auto missing = std::ranges::find_if(m_missingValues, [&](const MissingValue& value) {
             const bool isExporter = value.kind == MissingValue::Kind::DeadAddress &&
                 job.canonicalSettings.find('"' + value.name + '"') != std::string::npos;
-            return isExporter || containsValue(addresses, value.name);
+            return isExporter || std::ranges::contains(addresses, value.name);
         });
         if (missing == m_missingValues.end())
             sources.push_back({.job = name});
@@ -266,7 +265,7 @@ SourceList sourcesOfMetric(const SourceList& sources, const std::string& name)
     const SourceList owners = filterSources(sources, [&](const SeriesSource& source) {
         return std::ranges::any_of(source.metricPrefixes, [&](const auto& prefix) { return name.starts_with(prefix); });
     });
-    const bool isRecorded = containsValue(name, ':'); // by a rule that is not among the files
+    const bool isRecorded = std::ranges::contains(name, ':'); // by a rule that is not among the files
     return !owners.empty() ? owners : filterSources(sources, [&](const SeriesSource& source) {
         return source.metricPrefixes.empty() || (isRecorded && !source.isServers);
     });

@@ -1,7 +1,6 @@
 #include "export/targets/embedded_yaml.h"
 
 #include "base/edit/yaml_nodes.h"
-#include "base/ranges.h"
 #include "base/yaml_writer.h"
 
 #include <algorithm>
@@ -27,7 +26,7 @@ bool quoteStringSettings(yaml::Node& node, bool isString)
         isChanged = isChanged || yaml::tagOf(key) != "!!str" || key.part != 0 || (isString && value.isNull());
         if (isString && value.isNull())
             value = yaml::makeStringNode("");
-        isChanged = quoteStringSettings(value, isString || containsValue(stringKeys, key.scalar)) || isChanged;
+        isChanged = quoteStringSettings(value, isString || std::ranges::contains(stringKeys, key.scalar)) || isChanged;
     }
     return isChanged;
 }

@@ -1,7 +1,6 @@
 // Export target "helm": writes values.yaml for kube-prometheus-stack, the most widely used chart.
 
 #include "base/edit/yaml_nodes.h"
-#include "base/ranges.h"
 #include "base/shell_quote.h"
 #include "base/text.h"
 #include "deploy/upstream_releases.h"
@@ -132,7 +131,7 @@ yaml::Node componentValues(const ExportPlan& plan)
     yaml::Node out;
     if (const yaml::Node* input = inputChartValues(plan)) {
         for (const auto& [key, value] : input->members)
-            if (containsValue(chartAlertingValues, key.scalar))
+            if (std::ranges::contains(chartAlertingValues, key.scalar))
                 ensureMember(out, key.scalar) = value;
             else if (memberText(&value, "enabled") == "false" && key.scalar != "alertmanager" &&
                 !key.scalar.starts_with("prometheus"))

@@ -2,7 +2,7 @@
 
 #include "base/edit/yaml_nodes.h"
 #include "base/text.h"
-#include "deploy/sources/kubernetes/operator.h"
+#include "deploy/sources/kubernetes/operator/operator.h"
 #include "export/configuration/prometheus_edits.h"
 #include "export/configuration/reasons.h"
 #include "export/targets/writers.h"

@@ -1,4 +1,4 @@
-#include "lint/file_rejections.h"
+#include "lint/files/file_rejections.h"
 
 #include "base/regex.h"
 #include "base/yaml_writer.h"
@@ -6,7 +6,7 @@
 #include "deploy/setups.h"
 #include "deploy/sources/source.h"
 #include "deploy/upstream_releases.h"
-#include "lint/loaders.h"
+#include "lint/files/loaders.h"
 #include "lint/releases.h"
 #include "settings/yaml_values.h"
 

@@ -1,4 +1,4 @@
-#include "lint/loaders.h"
+#include "lint/files/loaders.h"
 
 #include "alertmanager/config/config.h"
 #include "alertmanager/notify/templates.h"
@@ -79,7 +79,7 @@ std::vector<LoaderError> parseLoaderErrors(const Status& status)
 
 template <class T> Status statusOf(const Result<T>& result)
 {
-    return result ? Status() : Status(tl::unexpected(result.error()));
+    return result ? Status() : Status(std::unexpected(result.error()));
 }
 
 /// Returns the numbers of the emulated releases of this server kind, oldest first.

@@ -1,4 +1,4 @@
-#include "lint/scrap_check.h"
+#include "lint/files/scrap_check.h"
 
 #include "alertmanager/defaults.h"
 #include "base/durations.h"

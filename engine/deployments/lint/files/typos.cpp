@@ -1,4 +1,4 @@
-#include "lint/typos.h"
+#include "lint/files/typos.h"
 
 #include "base/ascii.h"
 #include "base/spelling.h"

@@ -1,7 +1,6 @@
-#include "lint/unchecked_settings.h"
+#include "lint/files/unchecked_settings.h"
 
 #include "base/i18n.h"
-#include "base/ranges.h"
 #include "base/text.h"
 #include "lint/releases.h"
 
@@ -30,7 +29,7 @@ std::vector<deploy::Gap> findUncheckedSettings(
             add(flag.value.location, "--" + flag.name, AlertingImpact::None); // the conversion to a node weighs flags
     for (const FileRejection& rejection : rejections) {
         if (rejection.uncertainty != FileRejection::Uncertainty::NotEmulated ||
-            (rejection.server != &server && !containsValue(rejection.otherServers, &server)))
+            (rejection.server != &server && !std::ranges::contains(rejection.otherServers, &server)))
             continue;
         // A simulation runs without the setting. Only a new option can be expected to leave the alerts on their way.
         const bool isOption = rejection.isKeyError && !rejection.key.ends_with("_configs");

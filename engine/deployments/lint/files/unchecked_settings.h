@@ -4,7 +4,7 @@
 // are gaps for `check`, and a caveat for `drill`, `pair` and `export`.
 
 #include "deploy/deployment.h"
-#include "lint/file_rejections.h"
+#include "lint/files/file_rejections.h"
 
 #include <string>
 #include <vector>

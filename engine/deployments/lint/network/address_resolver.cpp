@@ -1,7 +1,6 @@
-#include "lint/address_resolver.h"
+#include "lint/network/address_resolver.h"
 
 #include "base/ascii.h"
-#include "base/ranges.h"
 #include "base/text.h"
 #include "lint/sockets.h"
 
@@ -64,8 +63,8 @@ Tristate acceptsArrival(const DeployedServer& server, const std::string& bound, 
     if (isLoopback(bound))
         return Tristate::No;
     if (arrival.empty())
-        return containsValue(server.names, bound) && !server.machineNames.contains(bound) ? Tristate::Yes
-                                                                                          : Tristate::Unknown;
+        return std::ranges::contains(server.names, bound) && !server.machineNames.contains(bound) ? Tristate::Yes
+                                                                                                  : Tristate::Unknown;
     const std::string_view address = addressOfName(server, arrival);
     // With one known address, every name of the machine stands for it. With several, NAT may connect them.
     const auto isOtherAddress = [&](const std::string& name) {
@@ -107,16 +106,6 @@ bool mentionsHostName(const DeployedServer& server, const std::string& host)
         std::ranges::count(server.publishedPorts, host, &deploy::PublishedPort::address) > 0;
 }
 
-/// Returns `host` as a server of `site` spells it, or else in lower case. DNS ignores case, and so does Docker's.
-std::string findSpelling(const deploy::Deployment& deployment, const std::string& site, const std::string& host)
-{
-    for (const DeployedServer& server : deployment.servers)
-        for (const std::string& name : server.names)
-            if (equalIgnoringCase(name, host) && server.site == site)
-                return name;
-    return lowerAscii(host);
-}
-
 } // namespace
 
 AddressResolver::AddressResolver(const deploy::Deployment& deployment)
@@ -128,6 +117,8 @@ AddressResolver::AddressResolver(const deploy::Deployment& deployment)
         m_serversBySite.emplace(server.site, &server);
         for (const auto name : std::set<std::string_view>(server.names.begin(), server.names.end()))
             m_serversByHostName.emplace(SiteAndName{server.site, name}, &server);
+        for (const std::string& name : server.names)
+            m_spellings.try_emplace({server.site, lowerAscii(name)}, name);
         for (const deploy::ServerAlias& alias : server.aliases)
             m_aliases.emplace(alias.host, std::pair(&server, &alias));
     }
@@ -144,8 +135,12 @@ ResolvedAddress AddressResolver::resolve(
     if (!address.known || host.empty())
         return {.port = port, .isKnown = false};
     ResolvedAddress out = resolveHost({.from = from, .host = host, .port = port, .wantedKind = wantedKind});
-    if (const auto name = out.servers.empty() ? findSpelling(m_deployment, from.site, host) : host; name != host)
-        out = resolveHost({.from = from, .host = name, .port = port, .wantedKind = wantedKind});
+    if (out.servers.empty()) {
+        const auto spelling = m_spellings.find({from.site, lowerAscii(host)});
+        const std::string name = spelling == m_spellings.end() ? lowerAscii(host) : std::string(spelling->second);
+        if (name != host)
+            out = resolveHost({.from = from, .host = name, .port = port, .wantedKind = wantedKind});
+    }
     if (m_deployment.isRunning && out.reach == AddressReach::Nothing) { // Running servers report what works.
         out.reach = AddressReach::Unknown;
         out.obstacle = AddressObstacle::None;
@@ -189,7 +184,8 @@ ResolvedAddress AddressResolver::resolveHost(const Request& request) const
         return withObstacle(out, AddressObstacle::NoServer);
     }
     if (request.port != 0) {
-        ResolvedAddress out = resolveOnMachine(request, m_machines.findServers(addressOfName(from, request.host)));
+        ResolvedAddress out =
+            resolveOnMachine(request, m_machines.findServers(addressOfName(from, request.host), from));
         const auto isOnOtherMachine = [&](const DeployedServer* server) {
             return globalMachineKey(*server) != globalMachineKey(*out.servers.front());
         };
@@ -375,7 +371,7 @@ Tristate AddressResolver::isSelectedByItsService(const Request& request, const D
     const auto [first, last] = m_frontendsByHostName.equal_range(SiteAndName{pod.site, service});
     Tristate out = first == last ? Tristate::Unknown : Tristate::No;
     for (auto it = first; it != last; ++it) {
-        if (containsValue(it->second->servers, pod.name))
+        if (std::ranges::contains(it->second->servers, pod.name))
             return Tristate::Yes;
         out = it->second->areServersKnown ? out : Tristate::Unknown;
     }
@@ -409,11 +405,21 @@ const DeployedServer* AddressResolver::findIntendedServer(const DeployedServer& 
         const auto leadsToWebPort = [&, port = port](const deploy::PublishedPort& mapping) {
             return mapping.hostPort == port && mapping.port == webPortOf(server);
         };
-        if (server.kind != ServerKind::Other && (server.name == host || containsValue(server.names, host)) &&
+        if (server.kind != ServerKind::Other && (server.name == host || std::ranges::contains(server.names, host)) &&
             port != 0 && (port == webPortOf(server) || std::ranges::any_of(server.publishedPorts, leadsToWebPort)))
             return &server;
     }
     return nullptr;
+}
+
+deploy::ServerLookup AddressResolver::makeServerLookup(const DeployedServer& from) const
+{
+    return [this, &from](std::string_view address) -> std::string_view {
+        const DeployedServer* server = findIntendedServer(from, std::string(address));
+        if (server == nullptr)
+            return {};
+        return server->kind == ServerKind::Prometheus ? "prometheus" : "alertmanager";
+    };
 }
 
 bool AddressResolver::isBarePodName(const std::string& site, const std::string& host) const
@@ -425,7 +431,7 @@ bool AddressResolver::isBarePodName(const std::string& site, const std::string& 
         return resource.isKubernetes && resource.site == site && resource.name == found->second->resource;
     };
     const auto selectsIt = [&](const deploy::ServiceFrontend& frontend) {
-        return frontend.site == site && containsValue(frontend.servers, host);
+        return frontend.site == site && std::ranges::contains(frontend.servers, host);
     };
     return std::ranges::any_of(m_deployment.resources, isItsWorkload) &&
         std::ranges::any_of(m_deployment.frontends, selectsIt);

@@ -7,9 +7,10 @@
 // publishes it, or to a server on its own network. The socket there must then be bound to the address of the arrival.
 
 #include "deploy/deployment.h"
-#include "lint/machine_addresses.h"
-#include "lint/resolved_address.h"
+#include "lint/network/machine_addresses.h"
+#include "lint/network/resolved_address.h"
 #include "lint/server_facts.h"
+#include "settings/exporters.h"
 
 #include <map>
 #include <optional>
@@ -38,6 +39,9 @@ public:
     /// Returns nullptr if there is none, or if a Service or proxy stands in between.
     const deploy::DeployedServer* findIntendedServer(
         const deploy::DeployedServer& from, const std::string& address) const;
+
+    /// Returns a function that calls findIntendedServer(). It must not outlive this object or `from`.
+    deploy::ServerLookup makeServerLookup(const deploy::DeployedServer& from) const;
 
     /// Returns an identifier for the group of connected sites that `server` belongs to. Two sites are connected if a
     /// peer, Alertmanager or scrape address in one leads to a server in the other.
@@ -81,6 +85,8 @@ private:
     const deploy::Deployment& m_deployment;
     MachineAddresses m_machines;
     std::multimap<SiteAndName, const deploy::DeployedServer*> m_serversByHostName;
+    /// The host names as the servers spell them, by site and lower-case name. DNS ignores case, and so does Docker's.
+    std::map<std::pair<std::string_view, std::string>, std::string_view> m_spellings;
     std::multimap<std::string_view, std::pair<const deploy::DeployedServer*, const deploy::ServerAlias*>> m_aliases;
     std::multimap<SiteAndName, const deploy::ServiceFrontend*> m_frontendsByHostName;
     std::map<std::string_view, const deploy::DeployedServer*> m_serversByName;

@@ -1,4 +1,4 @@
-#include "lint/external_gossip.h"
+#include "lint/network/external_gossip.h"
 
 #include "lint/server_facts.h"
 

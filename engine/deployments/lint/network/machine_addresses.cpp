@@ -1,4 +1,4 @@
-#include "lint/machine_addresses.h"
+#include "lint/network/machine_addresses.h"
 
 #include "deploy/paths.h"
 #include "deploy/sources/folders.h"
@@ -10,6 +10,21 @@
 #include <tuple>
 
 namespace halab::lint {
+
+namespace {
+
+/// Returns the folders that hold the server's file, the innermost first. Each ends with a slash.
+std::vector<std::string> listEnclosingFolders(const deploy::DeployedServer& server)
+{
+    const std::string& file = server.location.file;
+    std::vector<std::string> out;
+    for (std::size_t size = file.size(); size > 0; --size)
+        if (file[size - 1] == '/')
+            out.push_back(file.substr(0, size));
+    return out;
+}
+
+} // namespace
 
 std::set<std::string> machineAddressesOf(const deploy::DeployedServer& server)
 {
@@ -49,6 +64,8 @@ MachineAddresses::MachineAddresses(const deploy::Deployment& deployment)
         std::set<std::string> addresses;
         for (const deploy::DeployedServer* server : servers) {
             addresses.merge(machineAddressesOf(*server));
+            for (const std::string& folder : listEnclosingFolders(*server))
+                m_machinesByFolder[folder].insert(machine);
             // The folder of an only machine is named after the project.
             if (const auto folder = deploy::stripGenericFolders(folderOf(server->location.file));
                 !folder.empty() && serversByMachine.size() > 1)
@@ -60,7 +77,8 @@ MachineAddresses::MachineAddresses(const deploy::Deployment& deployment)
     }
 }
 
-std::vector<const deploy::DeployedServer*> MachineAddresses::findServers(std::string_view host) const
+std::vector<const deploy::DeployedServer*> MachineAddresses::findServers(
+    std::string_view host, const deploy::DeployedServer& from) const
 {
     auto [first, last] = m_servers.equal_range(host);
     if (first == last && !isIpLiteral(host)) // Match "mon1.example.org" to "mon1".
@@ -68,6 +86,14 @@ std::vector<const deploy::DeployedServer*> MachineAddresses::findServers(std::st
     std::vector<const deploy::DeployedServer*> out;
     for (auto it = first; it != last; ++it)
         out.push_back(it->second);
+    for (const std::string& folder : out.size() > 1 ? listEnclosingFolders(from) : std::vector<std::string>()) {
+        const auto machines = m_machinesByFolder.find(folder);
+        const auto isOutside = [&](const deploy::DeployedServer* server) {
+            return !server->location.file.starts_with(folder);
+        };
+        if (machines != m_machinesByFolder.end() && machines->second.size() > 1 && !std::ranges::all_of(out, isOutside))
+            std::erase_if(out, isOutside);
+    }
     return out;
 }
 

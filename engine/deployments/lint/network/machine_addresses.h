@@ -18,12 +18,16 @@ class MachineAddresses {
 public:
     explicit MachineAddresses(const deploy::Deployment& deployment);
 
-    /// Returns the Prometheus servers and Alertmanagers on the machines that `host` may denote.
-    std::vector<const deploy::DeployedServer*> findServers(std::string_view host) const;
+    /// Returns the Prometheus servers and Alertmanagers on the machines that `host` may denote for `from`.
+    /// Machines in the folder of its own deployment hide those of a copy beside it.
+    std::vector<const deploy::DeployedServer*> findServers(
+        std::string_view host, const deploy::DeployedServer& from) const;
 
 private:
     /// The servers, keyed by each address or name of their machine.
     std::multimap<std::string, const deploy::DeployedServer*, std::less<>> m_servers;
+    /// The machines whose files are in or below each folder.
+    std::map<std::string, std::set<std::string>> m_machinesByFolder;
 };
 
 /// Returns the IP addresses that the files give the server's machine.

@@ -1,4 +1,4 @@
-#include "lint/one_sided_addresses.h"
+#include "lint/network/one_sided_addresses.h"
 
 #include "base/text.h"
 #include "base/url.h"
@@ -6,9 +6,9 @@
 #include "deploy/sources/compose/project.h"
 #include "deploy/sources/systemd/unit_files.h"
 #include "host/address.h"
-#include "lint/machine_addresses.h"
+#include "lint/network/machine_addresses.h"
+#include "lint/network/service_addresses.h"
 #include "lint/server_facts.h"
-#include "lint/service_addresses.h"
 #include "lint/sockets.h"
 #include "settings/static_targets.h"
 

@@ -1,6 +1,6 @@
-#include "lint/pod_names.h"
+#include "lint/network/pod_names.h"
 
-#include "base/ranges.h"
+#include <algorithm>
 
 namespace halab::lint {
 
@@ -11,7 +11,7 @@ const deploy::ServiceFrontend* findGoverningService(
     for (const std::string& name : pod.names) // the last name has the namespace, if the files give one
         for (const deploy::ServiceFrontend& service : deployment.frontends)
             if (const auto dot = name.find('.'); dot != std::string::npos && service.site == pod.site &&
-                !service.isProxy && containsValue(service.names, name.substr(dot + 1)))
+                !service.isProxy && std::ranges::contains(service.names, name.substr(dot + 1)))
                 out = &service;
     return out;
 }

@@ -1,7 +1,6 @@
-#include "lint/resolved_address.h"
+#include "lint/network/resolved_address.h"
 
 #include "base/i18n.h"
-#include "base/ranges.h"
 #include "lint/server_facts.h"
 #include "lint/sockets.h"
 
@@ -9,7 +8,10 @@
 
 namespace halab::lint {
 
-bool ResolvedAddress::includes(const deploy::DeployedServer& server) const { return containsValue(servers, &server); }
+bool ResolvedAddress::includes(const deploy::DeployedServer& server) const
+{
+    return std::ranges::contains(servers, &server);
+}
 
 bool ResolvedAddress::mayReferTo(const deploy::DeployedServer& server) const
 {

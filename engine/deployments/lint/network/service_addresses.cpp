@@ -1,4 +1,4 @@
-#include "lint/service_addresses.h"
+#include "lint/network/service_addresses.h"
 
 #include "base/i18n.h"
 #include "base/url.h"

@@ -3,7 +3,7 @@
 // Resolves the addresses of scrape targets and receivers, behind which any program may run.
 
 #include "deploy/gaps.h"
-#include "lint/address_resolver.h"
+#include "lint/network/address_resolver.h"
 
 #include <optional>
 #include <vector>

@@ -2,13 +2,13 @@
 
 #include "base/i18n.h"
 #include "base/spelling.h"
+#include "lint/files/typos.h"
 #include "lint/finding_message.h"
-#include "lint/one_sided_addresses.h"
+#include "lint/network/one_sided_addresses.h"
+#include "lint/network/service_addresses.h"
 #include "lint/rule_table.h"
 #include "lint/server_facts.h"
-#include "lint/service_addresses.h"
 #include "lint/sockets.h"
-#include "lint/typos.h"
 
 #include <algorithm>
 

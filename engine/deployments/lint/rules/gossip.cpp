@@ -1,8 +1,8 @@
 // Lint rules for gossip connectivity. Alertmanagers that cannot reach each other each send every notification.
 
 #include "base/i18n.h"
-#include "lint/external_gossip.h"
 #include "lint/finding_message.h"
+#include "lint/network/external_gossip.h"
 #include "lint/rule_table.h"
 #include "lint/server_facts.h"
 #include "lint/sockets.h"

@@ -1,11 +1,12 @@
 // Lint rules for pods that cannot start, that a change does not reach, or that have no DNS name.
 
 #include "base/i18n.h"
-#include "base/ranges.h"
 #include "deploy/kubernetes_workload.h"
-#include "lint/pod_names.h"
+#include "lint/network/pod_names.h"
 #include "lint/rule_table.h"
 #include "lint/server_facts.h"
+
+#include <algorithm>
 
 namespace halab::lint {
 
@@ -69,7 +70,7 @@ void checkServiceNotHeadless(const DeploymentView& view, RuleReporter& report)
                 view.resolveAddress(server, *address, deploy::ServerKind::Alertmanager).servers) {
                 const deploy::ServiceFrontend* service = findGoverningService(view.deployment(), *pod);
                 if (service != nullptr && service->routing == deploy::ServiceFrontend::Routing::LoadBalanced &&
-                    containsValue(pod->names, host))
+                    std::ranges::contains(pod->names, host))
                     report.add(service->location,
                         formatMessage(
                             I18n::tr("This Service is not headless, so %1 may not resolve."), asSubject(host)));

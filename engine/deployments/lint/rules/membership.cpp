@@ -1,8 +1,8 @@
 // Lint rules for how Alertmanager cluster members identify themselves: advertised address, cluster label and peer name.
 
 #include "base/i18n.h"
-#include "lint/external_gossip.h"
 #include "lint/finding_message.h"
+#include "lint/network/external_gossip.h"
 #include "lint/rule_table.h"
 #include "lint/server_facts.h"
 #include "lint/sockets.h"

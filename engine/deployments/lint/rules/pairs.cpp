@@ -1,8 +1,10 @@
 // Lint rules for redundant servers: Prometheus replicas must have the same configuration, and every server must be
 // monitored by another one.
 
+#include "base/ascii.h"
 #include "base/durations.h"
 #include "base/i18n.h"
+#include "base/text.h"
 #include "lint/expressions.h"
 #include "lint/finding_message.h"
 #include "lint/rule_table.h"
@@ -389,15 +391,7 @@ void checkServerNotMonitored(const DeploymentView& view, RuleReporter& report)
 
 bool containsIdentifier(std::string_view text, std::string_view word)
 {
-    const auto isIdentifierChar = [](char c) {
-        return std::isalnum(static_cast<unsigned char>(c)) != 0 || c == '_' || c == ':';
-    };
-    for (auto at = text.find(word); at != std::string_view::npos; at = text.find(word, at + 1)) {
-        const auto end = at + word.size();
-        if ((at == 0 || !isIdentifierChar(text[at - 1])) && (end == text.size() || !isIdentifierChar(text[end])))
-            return true;
-    }
-    return false;
+    return containsWholeWord(text, word, [](char c) { return isAsciiWordCharacter(c) || c == ':'; });
 }
 
 /// Returns true if the metric named `series` may depend on `up`. This holds for `up` itself, and for a recording rule

@@ -2,7 +2,6 @@
 // alerts are lost.
 
 #include "base/i18n.h"
-#include "base/ranges.h"
 #include "deploy/setups.h"
 #include "lint/finding_message.h"
 #include "lint/releases.h"
@@ -24,7 +23,7 @@ public:
         const deploy::DeployedServer& server, const SourceLocation& location, std::string reason, std::string fix = {})
     {
         auto& failure = m_failures.try_emplace(location, Failure{std::move(reason), std::move(fix)}).first->second;
-        if (!containsValue(failure.servers, &server))
+        if (!std::ranges::contains(failure.servers, &server))
             failure.servers.push_back(&server);
     }
 

@@ -2,7 +2,7 @@
 
 #include "base/i18n.h"
 #include "lint/finding_message.h"
-#include "lint/one_sided_addresses.h"
+#include "lint/network/one_sided_addresses.h"
 #include "lint/rule_table.h"
 #include "settings/static_targets.h"
 

@@ -1,10 +1,10 @@
 // Lint rule for an alert that cannot fire, because no server stores the series that it selects.
 
 #include "base/i18n.h"
-#include "base/ranges.h"
 #include "deploy/setups.h"
 #include "lint/expressions.h"
 #include "lint/rule_table.h"
+#include "settings/metric_sources.h"
 #include "settings/yaml_values.h"
 
 #include <algorithm>
@@ -21,17 +21,10 @@ bool mayProduceOtherJobs(const yaml::Node& node)
 {
     static constexpr auto words = std::to_array<std::string_view>({"job", "honor_labels", "labelmap", "file_sd_configs",
         "http_sd_configs", "remote_read", "scrape_config_files"});
-    return containsValue(words, node.scalar) || std::ranges::any_of(node.items, mayProduceOtherJobs) ||
+    return std::ranges::contains(words, node.scalar) || std::ranges::any_of(node.items, mayProduceOtherJobs) ||
         std::ranges::any_of(node.members, [](const yaml::Member& member) {
             return mayProduceOtherJobs(member.key) || mayProduceOtherJobs(member.value);
         });
-}
-
-bool mayReceiveSamples(const deploy::DeployedServer& server)
-{
-    return std::ranges::any_of(server.flags, [](const deploy::ServerFlag& flag) {
-        return (flag.name + flag.value.value).find("-receiver") != std::string::npos;
-    });
 }
 
 /// A scrape job with the metric relabelling rules that depend only on the metric's name.
@@ -76,35 +69,54 @@ bool mayStoreSeries(const deploy::PrometheusSetup& setup, const std::vector<Name
     });
 }
 
+/// Returns why `alert` cannot fire on `server`, or an empty string if it may.
+std::string explainMissingSeries(const DeploymentView& view, const deploy::DeployedServer& server,
+    const std::optional<std::vector<NameFilteredJob>>& jobs, const deploy::AlertRule& alert)
+{
+    const std::string& text = alert.expression.value;
+    const bool needsSeries = text.find("absent") == std::string::npos && text.find("vector") == std::string::npos;
+    const promql::Expr* expression = needsSeries && alert.expression.known ? view.expressionOf(alert) : nullptr;
+    if (expression == nullptr)
+        return {};
+    std::string out;
+    for (const promql::VectorSelector* selector : allSelectors(*expression)) {
+        if (jobs && !mayStoreSeries(*server.prometheus, *jobs, *selector)) {
+            out = formatText(I18n::tr("%1 cannot fire, because no scrape job stores the series that it selects."),
+                {alert.name.value});
+            continue;
+        }
+        const deploy::KnownExporter* exporter = deploy::readsRuleResults(*server.prometheus, selector->name)
+            ? nullptr
+            : deploy::findMissingExporter(view.knownTargetsOf(server), deploy::AlertCondition(*selector));
+        if (exporter == nullptr)
+            return {};
+        out = formatText(exporter->needsProbe
+                ? I18n::tr("%1 cannot fire, because no job asks %2 for a probe at /probe. Only a probe has %3.")
+                : I18n::tr("%1 cannot fire, because no job that it selects scrapes %2, which has %3."),
+            {alert.name.value, exporter->program, selector->name});
+    }
+    return out;
+}
+
 void checkSeriesNotScraped(const DeploymentView& view, RuleReporter& report)
 {
     std::set<std::string> live;
-    std::vector<const deploy::AlertRule*> dead;
+    std::vector<std::pair<const deploy::AlertRule*, std::string>> dead;
     for (const deploy::DeployedServer& server : view.deployment().servers) {
         if (!server.prometheus)
             continue;
         const auto jobs = listFilteredJobs(server);
         for (const deploy::AlertRule& alert : server.prometheus->alerts) {
-            const std::string& text = alert.expression.value;
-            const bool needsSeries =
-                text.find("absent") == std::string::npos && text.find("vector") == std::string::npos;
-            const promql::Expr* expression =
-                jobs && needsSeries && alert.expression.known ? view.expressionOf(alert) : nullptr;
-            const auto selectors =
-                expression != nullptr ? allSelectors(*expression) : std::vector<const promql::VectorSelector*>();
-            if (selectors.empty() || std::ranges::any_of(selectors, [&](const auto* selector) {
-                    return mayStoreSeries(*server.prometheus, *jobs, *selector);
-                }))
-                live.insert(text);
+            const std::string reason = explainMissingSeries(view, server, jobs, alert);
+            if (reason.empty())
+                live.insert(alert.expression.value);
             else
-                dead.push_back(&alert);
+                dead.emplace_back(&alert, reason);
         }
     }
-    for (const deploy::AlertRule* alert : dead)
+    for (const auto& [alert, reason] : dead)
         if (!live.contains(alert->expression.value))
-            report.add(alert->expression.location,
-                formatText(I18n::tr("%1 cannot fire, because no scrape job stores the series that it selects."),
-                    {alert->name.value}));
+            report.add(alert->expression.location, reason);
 }
 
 } // namespace
@@ -112,9 +124,12 @@ void checkSeriesNotScraped(const DeploymentView& view, RuleReporter& report)
 const LintRule seriesNotScraped{
     .id = "series-not-scraped",
     .severity = Severity::Warning,
-    .description = "An alert selects only jobs that do not exist, or metrics that metric_relabel_configs drops.",
+    .description = "An alert selects only jobs that do not exist, metrics that metric_relabel_configs drops, or "
+                   "metrics of a known exporter that no job scrapes. A target whose program is unknown may have any "
+                   "metric.",
     .consequence = "The expression never has a result, so the alert never fires.",
-    .fix = I18n::trNoop("Compare the selector with job_name and metric_relabel_configs in scrape_configs."),
+    .fix = I18n::trNoop(
+        "Compare the selector with job_name and metric_relabel_configs in scrape_configs, or add the missing job."),
     .evidence = "",
     .requirements = RuleRequirements({needs::prometheusYml, needs::jobs, needs::expressions}),
     .check = checkSeriesNotScraped,

@@ -40,7 +40,7 @@ public:
     }
 
     Result<convert::ClusterFiles> buildLabFiles(const std::string& title);
-    Result<rootcause::DrillInput> buildDrillInput();
+    Result<verdict::DrillInput> buildDrillInput();
 
 private:
     /// Builds the lab nodes, including the faults that the real servers have.
@@ -302,13 +302,13 @@ Result<convert::ClusterNodes> ClusterCopyBuilder::buildNodes()
     return cluster;
 }
 
-Result<rootcause::DrillInput> ClusterCopyBuilder::buildDrillInput()
+Result<verdict::DrillInput> ClusterCopyBuilder::buildDrillInput()
 {
     auto cluster = buildNodes();
     HALAB_TRY(cluster);
     cluster->notes.insert(cluster->notes.begin(), m_notes.begin(), m_notes.end());
     cluster->notes.emplace_back(I18n::tr("The alerts that fire now and the silences are not part of the drill."));
-    return rootcause::makeDrillInput(std::move(m_deployment), std::move(*cluster));
+    return verdict::makeDrillInput(std::move(m_deployment), std::move(*cluster));
 }
 
 Result<convert::ClusterFiles> ClusterCopyBuilder::buildLabFiles(const std::string& title)
@@ -334,7 +334,7 @@ Result<convert::ClusterFiles> copyClusterAsLab(const ClusterObservation& observa
     return ClusterCopyBuilder(observation, true).buildLabFiles(title);
 }
 
-Result<rootcause::DrillInput> copyClusterForDrill(const ClusterObservation& observation)
+Result<verdict::DrillInput> copyClusterForDrill(const ClusterObservation& observation)
 {
     return ClusterCopyBuilder(observation, false).buildDrillInput();
 }

@@ -7,7 +7,7 @@
 #include "base/result.h"
 #include "convert/cluster.h"
 #include "observe/observation.h"
-#include "rootcause/drill_input.h"
+#include "verdict/drill_input.h"
 
 #include <string>
 
@@ -19,6 +19,6 @@ Result<convert::ClusterFiles> copyClusterAsLab(const ClusterObservation& observa
 
 /// Returns a copy of the observed cluster as input for a drill (a simulation of failures), which supplies its own
 /// alerts and silences. Source locations in the copy refer to the servers' web pages.
-Result<rootcause::DrillInput> copyClusterForDrill(const ClusterObservation& observation);
+Result<verdict::DrillInput> copyClusterForDrill(const ClusterObservation& observation);
 
 } // namespace halab::observe

@@ -12,15 +12,6 @@
 
 namespace halab::observe {
 
-using deploy::ServerAspect;
-using lint::asSubject;
-using lint::formatMessage;
-using lint::LintRule;
-using lint::RuleReporter;
-using lint::RuleRequirements;
-using lint::Severity;
-namespace needs = lint::needs;
-
 namespace {
 
 /// Returns whether at least 1% of the notifications failed. A single failure therefore counts if there were few

@@ -4,7 +4,9 @@
 // its definition, and produces ordinary linter findings. Some live rules share their LintRule with the equivalent check
 // of files.
 
+#include "lint/finding_message.h"
 #include "lint/rule.h"
+#include "lint/rule_requirements.h"
 #include "observe/facts.h"
 #include "observe/observation.h"
 
@@ -14,6 +16,15 @@
 #include <vector>
 
 namespace halab::observe {
+
+using deploy::ServerAspect;
+using lint::asSubject;
+using lint::formatMessage;
+using lint::LintRule;
+using lint::RuleReporter;
+using lint::RuleRequirements;
+using lint::Severity;
+namespace needs = lint::needs;
 
 /// A server that responded, with the data that the live rules inspect.
 struct LiveServer {

@@ -13,15 +13,6 @@
 
 namespace halab::observe {
 
-using deploy::ServerAspect;
-using lint::asSubject;
-using lint::formatMessage;
-using lint::LintRule;
-using lint::RuleReporter;
-using lint::RuleRequirements;
-using lint::Severity;
-namespace needs = lint::needs;
-
 namespace {
 
 /// Calls `visitor` with each pair of different Alertmanagers, in both orders.

@@ -18,15 +18,6 @@
 
 namespace halab::observe {
 
-using deploy::ServerAspect;
-using lint::asSubject;
-using lint::formatMessage;
-using lint::LintRule;
-using lint::RuleReporter;
-using lint::RuleRequirements;
-using lint::Severity;
-namespace needs = lint::needs;
-
 namespace {
 
 using model::Labels, model::Matcher;

@@ -7,13 +7,6 @@
 
 namespace halab::observe {
 
-using lint::asSubject;
-using lint::formatMessage;
-using lint::LintRule;
-using lint::RuleReporter;
-using lint::RuleRequirements;
-using lint::Severity;
-
 namespace {
 
 /// Returns the release without the packager's suffix: "2.53.3" for "2.53.3+ds1".

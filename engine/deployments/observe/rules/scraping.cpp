@@ -12,15 +12,7 @@
 
 namespace halab::observe {
 
-using deploy::ServerAspect;
-using lint::asSubject;
 using lint::FindingMessage;
-using lint::formatMessage;
-using lint::LintRule;
-using lint::RuleReporter;
-using lint::RuleRequirements;
-using lint::Severity;
-namespace needs = lint::needs;
 
 namespace {
 

@@ -6,15 +6,6 @@
 
 namespace halab::observe {
 
-using deploy::ServerAspect;
-using lint::asSubject;
-using lint::formatMessage;
-using lint::LintRule;
-using lint::RuleReporter;
-using lint::RuleRequirements;
-using lint::Severity;
-namespace needs = lint::needs;
-
 void checkUnavailableServers(const LiveCluster& cluster, RuleReporter& report)
 {
     for (const ObservedServer& server : cluster.observation.servers)

@@ -2,6 +2,7 @@
 
 #include "explain/evidence.h"
 #include "host/vocabulary.h"
+#include "tracking/event_fields.h"
 
 #include <algorithm>
 #include <chrono>
@@ -79,7 +80,7 @@ private:
         event.node = server.name;
         event.kind = kind;
         event.fields = std::move(fields);
-        event.fields.emplace_back(explain::sourceField, std::string(source));
+        event.fields.emplace_back(field::source.key, std::string(source));
         return event;
     }
 
@@ -155,7 +156,7 @@ private:
             auto& event = addEvent(server, hasFired ? kind::alertResolved : kind::alertDropped, source, zeroTime,
                 alertFields(alert, fingerprint));
             if (!hasFired) // It may have fired briefly between two polls.
-                event.fields.emplace_back(explain::inferredField, "all");
+                event.fields.emplace_back(field::inferredPart.key, "all");
         }
     }
 
@@ -259,13 +260,13 @@ private:
             hasSender = true;
             auto& sent = addEvent(sender, kind::alertPost, source, at,
                 {{"to", server.name}, {"alerts", std::int64_t{1}}, {"alertname", alert.name()},
-                    {isFiring ? "firing" : "resolved", std::int64_t{1}}, {explain::inferredField, "from"}});
+                    {isFiring ? "firing" : "resolved", std::int64_t{1}}, {field::inferredPart.key, "from"}});
             const auto cause = sent.id;
             auto& received = addEvent(server, kind::alertReceived, source, at, alertFields(alert, fingerprint));
             received.cause = cause;
             received.fields.emplace_back("from", sender.name);
             received.fields.emplace_back("status", isFiring ? "firing" : "resolved");
-            received.fields.emplace_back(explain::inferredField, "from");
+            received.fields.emplace_back(field::inferredPart.key, "from");
         }
         if (hasSender)
             return;

@@ -1,8 +1,8 @@
 #pragma once
 
 // Derives events from the differences between two polls of a running cluster: an alert started firing, a silence was
-// created, a server stopped responding. Each event names where it was observed (explain::sourceField), and which part
-// of it is only inferred (explain::inferredField).
+// created, a server stopped responding. Each event names where it was observed (field::source), and which part
+// of it is only inferred (field::inferredPart).
 
 #include "host/trace.h"
 #include "observe/server_name_resolver.h"

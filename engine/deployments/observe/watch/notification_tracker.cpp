@@ -4,6 +4,7 @@
 #include "explain/evidence.h"
 #include "explain/logs/log_events.h"
 #include "host/vocabulary.h"
+#include "tracking/event_fields.h"
 
 #include <algorithm>
 #include <chrono>
@@ -57,7 +58,7 @@ void NotificationTracker::addEvent(const std::string& serverName, std::string_vi
     out.node = serverName;
     out.kind = kind;
     out.fields = std::move(fields);
-    out.fields.emplace_back(explain::sourceField, "/metrics");
+    out.fields.emplace_back(field::source.key, "/metrics");
 }
 
 /// Updates the tracked alert groups of one Alertmanager from the latest poll, `now`. A group that has disappeared
@@ -109,7 +110,7 @@ void NotificationTracker::addDeliveryEvents(
         fields.emplace_back("receiver", group->second);
         fields.emplace_back("status", alerts.empty() ? "resolved" : "firing");
         fields.emplace_back("firing", std::int64_t(alerts.size()));
-        fields.emplace_back(explain::inferredField, "group");
+        fields.emplace_back(field::inferredPart.key, "group");
         member.notifiedAlerts[*group] = alerts;
         member.peerWaitDeadlines.erase(*group);
     }
@@ -191,7 +192,7 @@ void NotificationTracker::addDeduplicationEvents(const std::string& serverName)
         const auto& group = deadline->first;
         addEvent(serverName, kind::decision,
             {{"group", groupKeyWithoutRoute(group.first)}, {"receiver", group.second}, {"outcome", "skipped"},
-                {explain::inferredField, "all"}});
+                {field::inferredPart.key, "all"}});
         m_events.back().reason = reason::deduplicated;
         member.notifiedAlerts[group] = member.currentAlerts[group];
         deadline = member.peerWaitDeadlines.erase(deadline);
@@ -215,8 +216,8 @@ std::vector<Event> NotificationTracker::processPoll(const ClusterPoll& before, c
             addCounterEvents(name, previous->second, facts);
     }
     for (const auto& event : std::vector<Event>(m_events))
-        if (event.kind == kind::notificationSent && event.field("group") != nullptr)
-            startPeerWaits(event.node, {event.fieldText("group").substr(3), event.fieldText("receiver")}, now);
+        if (event.kind == kind::notificationSent && field::group.isIn(event))
+            startPeerWaits(event.node, {field::group(event).substr(3), field::receiver(event)}, now);
     for (auto& [name, member] : m_members)
         if (!hasDebugLog(name) && now.servers.contains(name) &&
             now.servers.at(name).hasCurrentData(WatchTopic::Counters))

@@ -9,6 +9,7 @@
 #include "explain/formatting.h"
 #include "host/vocabulary.h"
 #include "lab/words/event_text.h"
+#include "tracking/event_fields.h"
 
 #include <algorithm>
 #include <array>
@@ -79,12 +80,6 @@ std::string_view topicName(WatchTopic topic)
 {
     constexpr std::array<std::string_view, 6> names{"start", "alerts", "targets", "silences", "groups", "counters"};
     return names.at(static_cast<std::size_t>(topic));
-}
-
-const lab::NodeView* findNodeView(const lab::Snapshot& snapshot, const std::string& name)
-{
-    const auto found = std::ranges::find(snapshot.nodes, name, &lab::NodeView::name);
-    return found == snapshot.nodes.end() ? nullptr : &*found;
 }
 
 void appendServerLines(const ClusterWatcher& watcher, std::vector<std::string>& out)
@@ -271,16 +266,10 @@ void writeServer(const std::string& name, const WatchedServer& facts, const lab:
 void writeAlert(const std::string& displayName, const AlertSummary& summary, json::Writer& out)
 {
     out.beginObject().field("alert", displayName).field("since", formatRfc3339Milli(summary.since));
-    out.key("servers").beginObject();
-    for (const auto& [server, state] : summary.states)
-        out.field(server, state);
-    out.endObject();
+    out.key("servers").objectOf(summary.states);
     for (const auto& [key, items] : {std::pair("silenced_by", &summary.silences),
              std::pair("inhibited_by", &summary.inhibitors), std::pair("receivers", &summary.receivers)}) {
-        out.key(key).beginArray();
-        for (const std::string& item : *items)
-            out.string(item);
-        out.endArray();
+        out.key(key).stringArray(*items);
     }
     out.endObject();
 }
@@ -291,7 +280,7 @@ bool shouldPrintEvent(const Event& event)
 {
     static constexpr std::array<std::string_view, 8> hiddenKinds{kind::log, kind::notificationReceived, kind::alertPost,
         kind::notificationSend, kind::notificationRequest, kind::groupFlush, kind::nflogMerged, kind::alertPending};
-    const bool isSent = event.kind == kind::decision && event.fieldText("outcome") == "sent";
+    const bool isSent = event.kind == kind::decision && field::wasSent(event);
     return !isSent && std::ranges::find(hiddenKinds, event.kind) == hiddenKinds.end();
 }
 
@@ -333,7 +322,7 @@ std::string formatClusterStateJson(const ClusterWatcher& watcher)
     json::Writer out;
     out.beginObject().field("time", formatRfc3339Milli(watcher.lastPoll().at)).key("servers").beginArray();
     for (const auto& [name, facts] : watcher.lastPoll().servers)
-        writeServer(name, facts, *findNodeView(*watcher.snapshot(), name), out);
+        writeServer(name, facts, *watcher.snapshot()->node(name), out);
     out.endArray().key("alerts").beginArray();
     for (const auto& [displayName, summary] : summarizeAlerts(watcher))
         writeAlert(displayName, summary, out);
@@ -354,9 +343,9 @@ std::optional<std::string> formatWatchEvent(const Event& event, std::size_t name
     if (!shouldPrintEvent(event))
         return std::nullopt;
     const auto inferenceText = explain::describeInference(event);
-    const auto provenance = event.fieldText(explain::inferredField) == "all"
+    const auto provenance = field::inferredPart(event) == "all"
         ? inferenceText
-        : "observed in " + event.fieldText(explain::sourceField) + (inferenceText.empty() ? "" : ", " + inferenceText);
+        : "observed in " + field::source(event) + (inferenceText.empty() ? "" : ", " + inferenceText);
     const auto omittedSuffix =
         event.field(omittedCountField) == nullptr ? "" : ", and " + event.fieldText(omittedCountField) + " more";
     return explain::formatTimeOfDay(event.at) + "  " + padColumn(event.node, nameWidth) + lab::formatEventText(event) +

@@ -1,7 +1,6 @@
 // The parts of ComposePlatform that connect two machines.
 
 #include "base/edit/yaml_nodes.h"
-#include "base/ranges.h"
 #include "deploy/paths.h"
 #include "lint/sockets.h"
 #include "pairing/compose/compose_platform.h"
@@ -19,6 +18,7 @@ constexpr char dockerHostName[] = "host.docker.internal", dockerGateway[] = "172
 
 Status ComposePlatform::declareOnSecondMachine(const Service& service, const yaml::Node& definition)
 {
+    draft().result().originalsOfCopies.try_emplace(m_secondFile, service.location.file);
     if (!draft().exists(m_secondFile))
         draft().write(m_secondFile,
             "# The second half of the pair. Start it only on this machine:\n" +
@@ -126,7 +126,7 @@ Result<std::string> ComposePlatform::shareAddress(const PairMember& first, const
         hostPort = publish(*resolved.servers.front(), first.machineAddress, port);
         HALAB_TRY(hostPort);
     }
-    const std::string shared = sharePort(*hostPort);
+    std::string shared = sharePort(*hostPort);
     if (*hostPort != port || lint::isIpLiteral(host)) {
         m_redirected.insert(address);
         return shared;

@@ -1,7 +1,6 @@
 #include "pairing/compose/compose_platform.h"
 
 #include "base/edit/yaml_nodes.h"
-#include "base/ranges.h"
 #include "deploy/pair_files.h"
 #include "deploy/paths.h"
 #include "deploy/sources/compose/machines.h"
@@ -46,7 +45,7 @@ YamlPlace ComposePlatform::placeOf(const deploy::DeployedServer& server)
 ComposePlatform::Definitions ComposePlatform::readDefinitions(const Service& service) const
 {
     auto files = m_project.files;
-    if (!containsValue(files, service.location.file)) // it is included
+    if (!std::ranges::contains(files, service.location.file)) // it is included
         files.push_back(service.location.file);
     Definitions out;
     for (const std::string& file : files) {
@@ -260,6 +259,24 @@ Status ComposePlatform::mountFile(
         return refuseToChange(file);
     return draft().append(placeOf(*member.server) / "volumes",
         "- " + yaml::quoteScalar("./" + relative + ":" + path + ":ro,z") + "\n", reason);
+}
+
+Result<SecretMount> ComposePlatform::mountSecret(const std::string& name, const std::string& reason)
+{
+    const std::string file = deploy::resolvePath(m_project.folder, deploy::pairSecretsFolderName) + "/" + name;
+    const std::string path = "/run/secrets/" + name;
+    for (const PairMember& member : draft().members(ServerKind::Alertmanager)) {
+        const std::string& definedIn = member->location.file;
+        const std::string folder =
+            std::ranges::contains(m_project.files, definedIn) ? m_project.folder : folderOf(definedIn);
+        const std::string mount = "./" + pathFrom(folder, file) + ":" + path + ":ro,z";
+        const YamlPlace volumes = placeOf(*member.server) / "volumes";
+        // The replicas may share the list through an anchor.
+        if (const yaml::Node list = draft().read(volumes);
+            std::ranges::count(list.items, mount, &yaml::Node::scalar) == 0)
+            HALAB_TRY(draft().append(volumes, "- " + yaml::quoteScalar(mount) + "\n", reason));
+    }
+    return SecretMount{.file = pathFrom(draft().options().folder, file), .path = path};
 }
 
 Result<std::unique_ptr<PairPlatform>> makeComposePlatform(PairDraft& draft)

@@ -26,6 +26,7 @@ public:
     Result<std::string> shareAddress(const PairMember& first, const std::string& address) override;
     Status mountFile(
         const PairMember& member, const std::string& file, const std::string& path, const std::string& reason) override;
+    Result<SecretMount> mountSecret(const std::string& name, const std::string& reason) override;
     Status connectMachines() override;
     action::Words enterServer(const PairMember& member) const override;
     std::vector<PathUse> listPathUses() const override;

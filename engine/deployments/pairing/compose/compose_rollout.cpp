@@ -1,6 +1,5 @@
 // The parts of ComposePlatform that list the steps of the rollout, and those of the undo.
 
-#include "base/ranges.h"
 #include "base/yaml_access.h"
 #include "base/yaml_writer.h"
 #include "deploy/image_user.h"
@@ -37,7 +36,7 @@ action::Words ComposePlatform::listProjectFiles() const
     action::Words out;
     for (const std::string& file : m_project.files) {
         const auto isDefinedThere = [&](const PairMember& member) { return member->location.file == file; };
-        if (!containsValue(m_project.assumedFiles, file) || draft().result().files.contains(file) ||
+        if (!std::ranges::contains(m_project.assumedFiles, file) || draft().result().files.contains(file) ||
             std::ranges::any_of(draft().members(), isDefinedThere))
             out.push_back(pathFrom(m_project.folder, file));
     }

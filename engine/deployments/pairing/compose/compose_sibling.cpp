@@ -1,7 +1,6 @@
 #include "pairing/compose/compose_sibling.h"
 
 #include "base/edit/yaml_nodes.h"
-#include "base/ranges.h"
 #include "deploy/paths.h"
 #include "deploy/setups.h"
 #include "lint/sockets.h"
@@ -131,15 +130,15 @@ void mergeServiceDefinition(yaml::Node& definition, const yaml::Node& later)
     constexpr std::array listKeys{"dns", "dns_search", "env_file", "tmpfs"}; // one value may stand alone
     for (const auto& [key, value] : later.members) {
         yaml::Node& own = yaml::ensureMember(definition, key.scalar);
-        if (own.isNull() || containsValue(replacedKeys, key.scalar)) {
+        if (own.isNull() || std::ranges::contains(replacedKeys, key.scalar)) {
             own = value;
-        } else if (key.scalar == "extra_hosts" || containsValue(entryKeys, key.scalar)) {
+        } else if (key.scalar == "extra_hosts" || std::ranges::contains(entryKeys, key.scalar)) {
             const std::string_view separators = key.scalar == "extra_hosts" ? "=:" : "=";
             own = toEntryMap(own, separators);
             mergeServiceDefinition(own, toEntryMap(value, separators));
         } else if (key.scalar == "volumes") {
             mergeItems(own, value, targetOfMount);
-        } else if (!own.items.empty() || containsValue(listKeys, key.scalar)) {
+        } else if (!own.items.empty() || std::ranges::contains(listKeys, key.scalar)) {
             mergeItems(own, value, [](const yaml::Node& item) { return yaml::canonicalYaml(item); });
         } else if (!own.members.empty() && value.kind != yaml::Node::Kind::Scalar) {
             mergeServiceDefinition(own, value);

@@ -1,6 +1,5 @@
 // The parts of ComposePlatform that say which paths the patched project uses, and which the second machine needs.
 
-#include "base/ranges.h"
 #include "deploy/paths.h"
 #include "deploy/setups.h"
 #include "export/plan.h"
@@ -124,7 +123,7 @@ Status ComposePlatform::addSyncedPaths(
         };
         const bool isProjectPath = mount.source.find_first_of("/~") != 0 && !isInFolder(mount.source, ".");
         const bool isFile = draft().exists(deploy::resolvePath(m_project.folder, mount.source));
-        if (containsValue(readPaths, mount.target) || (isProjectPath && isFile))
+        if (std::ranges::contains(readPaths, mount.target) || (isProjectPath && isFile))
             sync.paths.insert({Kind::ServerFile, mount.source});
         else if (std::ranges::any_of(readPaths, isInMount)) // the script copies what the configuration names there
             sync.paths.insert({Kind::EmptyFolder, mount.source});
@@ -140,7 +139,7 @@ Status ComposePlatform::addSyncedPaths(
         const std::string name = deploy::resolvePath(m_project.folder, file);
         for (const auto& [service, other] : m_paths) {
             const bool isShared =
-                containsValue(other.environmentFiles, file) || (file == ".env" && !other.variables.empty());
+                std::ranges::contains(other.environmentFiles, file) || (file == ".env" && !other.variables.empty());
             if (isShared && findMemberNamed(draft(), service) == nullptr &&
                 !redact::findSecretsInFiles({{name, draft().text(name)}}).empty())
                 return refuseSharedSecrets(name, service, first->baseName());

@@ -153,6 +153,27 @@ Status addManagedReplica(PairDraft& draft, ServerKind kind)
     return kind == ServerKind::Prometheus ? limitOperatorWrites(draft, *spec) : addNullReceiver(draft, *spec);
 }
 
+Status mountManagedSecret(
+    PairDraft& draft, const std::string& name, const std::string& folder, const std::string& reason)
+{
+    const PairMember first = draft.first(ServerKind::Alertmanager);
+    if (first->syntax == ServerSyntax::Operator) {
+        const auto object = findObjectOf(draft, first);
+        HALAB_TRY(object);
+        return draft.append(*object / "spec" / "secrets", "- " + name + "\n", reason);
+    }
+    const auto configurations = draft.configurations(ServerKind::Alertmanager);
+    HALAB_TRY(configurations);
+    const YamlPlace& configuration = configurations->begin()->first;
+    if (configuration.path.empty() || configuration.path.back() != "config")
+        return refuseToChange(configuration.file);
+    const YamlPlace values = configuration.parent();
+    if (first->syntax == ServerSyntax::StackChart)
+        return draft.append(values / "alertmanagerSpec" / "secrets", "- " + name + "\n", reason);
+    return draft.append(values / "extraSecretMounts",
+        "- {name: " + name + ", secretName: " + name + ", mountPath: " + folder + ", readOnly: true}\n", reason);
+}
+
 void separateChartPods(PairDraft& draft, ServerKind kind)
 {
     const bool hasDefaultRule = draft.first(kind)->syntax == ServerSyntax::StackChart;

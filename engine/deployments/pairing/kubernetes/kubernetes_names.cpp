@@ -3,7 +3,7 @@
 #include "base/edit/yaml_nodes.h"
 #include "base/text.h"
 #include "kubernetes/pod.h"
-#include "lint/pod_names.h"
+#include "lint/network/pod_names.h"
 #include "pairing/kubernetes/kubernetes_steps.h"
 #include "pairing/steps.h"
 

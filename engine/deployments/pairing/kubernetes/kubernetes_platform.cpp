@@ -1,5 +1,7 @@
 // Makes a pair of Kubernetes workloads, operator resources and Helm values.
 
+#include "deploy/pair_files.h"
+#include "deploy/paths.h"
 #include "pairing/kubernetes/kubernetes_pod_rules.h"
 #include "pairing/kubernetes/kubernetes_steps.h"
 
@@ -41,7 +43,7 @@ public:
         const auto members = draft().members(member->kind);
         const bool isOneWorkload = members.front()->resource == members.back()->resource;
         const std::string position = member.isNew ? "second" : "first";
-        const std::string value = isOneWorkload ? member->baseName() : position;
+        std::string value = isOneWorkload ? member->baseName() : position;
         if (!isOneWorkload || !member.isNew)
             HALAB_TRY(draft().append(*container / "env",
                 "- name: " + std::string(identityVariable) +
@@ -49,6 +51,18 @@ public:
                     "\n",
                 reason));
         return value;
+    }
+
+    Result<SecretMount> mountSecret(const std::string& name, const std::string& reason) override
+    {
+        const PairMember first = draft().first(ServerKind::Alertmanager);
+        const std::string secret = "halab-" + name, folder = "/etc/alertmanager/secrets/" + secret;
+        const std::string file = deploy::resolvePath(deploy::pairSecretsFolderName, name);
+        const auto create =
+            makeKubectlAction(draft(), first, {"create", "secret", "generic", secret, "--from-file=" + file});
+        HALAB_TRY(isManaged(first) ? mountManagedSecret(draft(), secret, folder, reason)
+                                   : mountWorkloadSecret(draft(), secret, folder, reason));
+        return SecretMount{.file = file, .path = folder + "/" + name, .actions = {create}};
     }
 
     Status protectReplicas() override

@@ -1,6 +1,5 @@
 #include "pairing/kubernetes/kubernetes_pod_rules.h"
 
-#include "base/ranges.h"
 #include "base/regex.h"
 #include "base/text.h"
 #include "deploy/setups.h"
@@ -20,7 +19,7 @@ bool isLocalProgram(std::string_view path)
 {
     static const auto names = splitAt(
         "[ cat chgrp chmod chown cp echo envsubst exit id ln ls mkdir mv printf rm sed set sleep test touch true", ' ');
-    return containsValue(names, fileNameOf(path));
+    return std::ranges::contains(names, fileNameOf(path));
 }
 
 /// Returns true if the command is a local program, or a shell that runs only such programs.
@@ -95,7 +94,7 @@ public:
 
 private:
     /// `pattern` gets the name of the workload, and `value`.
-    tl::unexpected<Error> refuseAtNode(
+    std::unexpected<Error> refuseAtNode(
         const yaml::Node& node, const std::string& pattern, const std::string& value) const
     {
         return refuseAt(deploy::locationOf(node, m_file), pattern, {m_workload.name, value});
@@ -220,7 +219,7 @@ private:
         return runsOnlyLocalPrograms(commandOf(container)) ? Status() : refuseUnknownContainer(container);
     }
 
-    tl::unexpected<Error> refuseUnknownContainer(const yaml::Node& container) const
+    std::unexpected<Error> refuseUnknownContainer(const yaml::Node& container) const
     {
         return refuseAtNode(container,
             I18n::tr("HA Lab cannot tell what the container %2 would do in a second pod of %1. Comment it out, make "

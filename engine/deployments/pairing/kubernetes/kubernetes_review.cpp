@@ -1,6 +1,5 @@
 #include "pairing/kubernetes/kubernetes_review.h"
 
-#include "base/ranges.h"
 #include "lint/rule_table.h"
 #include "pairing/kubernetes/kubernetes_objects.h"
 
@@ -62,8 +61,8 @@ bool isBehindOneService(const PairDraft& draft, ServerKind kind)
     if (!members.front()->resource.empty() && members.front()->resource == members.back()->resource)
         return true;
     return std::ranges::any_of(draft.input().deployment.frontends, [&](const deploy::ServiceFrontend& service) {
-        return containsValue(service.servers, members.front()->name) &&
-            containsValue(service.servers, members.back()->name);
+        return std::ranges::contains(service.servers, members.front()->name) &&
+            std::ranges::contains(service.servers, members.back()->name);
     });
 }
 

@@ -1,6 +1,5 @@
 // Describes how changed manifests and Helm values reach the cluster, and how the pods come to read them.
 
-#include "base/ranges.h"
 #include "base/text.h"
 #include "base/yaml_writer.h"
 #include "deploy/image_user.h"
@@ -192,7 +191,7 @@ public:
             for (const Manifest& object : before.objectsOf(site))
                 kept.insert(identityOf(object));
             for (const Manifest& object : m_manifests.objectsOf(site))
-                if (!kept.contains(identityOf(object)) && containsValue(m_files, object.location.file))
+                if (!kept.contains(identityOf(object)) && std::ranges::contains(m_files, object.location.file))
                     out.push_back(object);
         }
         return out;
@@ -325,6 +324,11 @@ action::Words enterPod(const PairDraft& draft, const PairMember& member)
         out.insert(out.end(), {"-n", exec.nameSpace});
     out.insert(out.end(), exec.arguments.begin(), exec.arguments.end());
     return out;
+}
+
+action::RunKubectl makeKubectlAction(const PairDraft& draft, const PairMember& member, action::Words arguments)
+{
+    return {KubernetesRollout(draft).makeExec(member).nameSpace, std::move(arguments)};
 }
 
 std::vector<RolloutStep> describeKubernetesRollout(PairDraft& draft)

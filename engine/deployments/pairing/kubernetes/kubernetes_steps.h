@@ -14,11 +14,17 @@ namespace halab::pairing {
 /// Raises the replicas of a StatefulSet. Gives a Deployment a second one, because its pods would share one claim, and
 /// have no names.
 Status addWorkloadSibling(PairDraft& draft, const PairMember& first);
+/// Mounts the Secret `name` at `folder` in each workload of the Alertmanagers.
+Status mountWorkloadSecret(
+    PairDraft& draft, const std::string& name, const std::string& folder, const std::string& reason);
 
 // kubernetes_managed.cpp
 
 /// Raises the replicas of an operator resource, or in the values of a chart.
 Status addManagedReplica(PairDraft& draft, ServerKind kind);
+/// Like mountWorkloadSecret(). For the operator, `folder` must be the one that it uses for this Secret.
+Status mountManagedSecret(
+    PairDraft& draft, const std::string& name, const std::string& folder, const std::string& reason);
 /// Each sets the chart's values for this, unless other values override them.
 void separateChartPods(PairDraft& draft, ServerKind kind);
 void addChartBudget(PairDraft& draft, ServerKind kind);
@@ -52,6 +58,8 @@ Status checkSingleDefinitions(const PairDraft& draft);
 /// Returns true if the rollout replaces the pod of an existing server.
 bool isPodReplaced(const PairDraft& draft, const PairMember& member);
 action::Words enterPod(const PairDraft& draft, const PairMember& member);
+/// Returns the action that runs kubectl in the namespace of `member`.
+action::RunKubectl makeKubectlAction(const PairDraft& draft, const PairMember& member, action::Words arguments);
 std::vector<RolloutStep> describeKubernetesRollout(PairDraft& draft);
 std::vector<RolloutStep> describeKubernetesUndo(PairDraft& draft);
 

@@ -172,4 +172,18 @@ Status addWorkloadSibling(PairDraft& draft, const PairMember& first)
     return {};
 }
 
+Status mountWorkloadSecret(
+    PairDraft& draft, const std::string& name, const std::string& folder, const std::string& reason)
+{
+    for (const PairMember& member : listWorkloadMembers(draft, ServerKind::Alertmanager)) {
+        const auto container = findContainerOf(draft, member);
+        HALAB_TRY(container);
+        HALAB_TRY(
+            draft.append(*container / "volumeMounts", "- {name: " + name + ", mountPath: " + folder + "}\n", reason));
+        HALAB_TRY(draft.append(container->parent().parent() / "volumes",
+            "- {name: " + name + ", secret: {secretName: " + name + "}}\n", reason));
+    }
+    return {};
+}
+
 } // namespace halab::pairing

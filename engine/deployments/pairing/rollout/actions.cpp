@@ -64,8 +64,22 @@ Words formatAction(const action::InstallPackages& action)
 
 Words formatAction(const action::InstallFile& action)
 {
-    const std::string program = action.isNew ? "sudo install -Dm644 " : "sudo cp ";
-    return {program + formatPath(action.source) + " " + formatPath(action.path)};
+    const std::string source = formatPath(action.source);
+    const std::string mode = action.isCopy ? "\"$(stat -Lc %a " + source + ")\"" : "644";
+    return {(action.isNew ? "sudo install -Dm" + mode : "sudo cp") + " " + source + " " + formatPath(action.path)};
+}
+
+Words formatAction(const action::AskForSecret& action)
+{
+    const std::string file = formatPath(action.path), folder = formatPath(folderOf(action.path));
+    return {"test -s " + file + " || (umask 22 && install -dm700 " + folder + " && echo '*' >" + folder +
+        R"(/.gitignore && read -r value && printf %s "$value" >)" + file + ")"};
+}
+
+Words formatAction(const action::InstallSecret& action)
+{
+    const std::string owner = action.user.empty() ? "" : "-o " + quotedForShell(action.user) + " ";
+    return {"sudo install -Dm600 " + owner + formatPath(action.source) + " " + formatPath(action.path)};
 }
 
 Words formatAction(const action::CopyPackagedUnit& action)

@@ -41,6 +41,17 @@ struct InstallPackages {
 struct InstallFile {
     std::string source, path;
     bool isNew = false;
+    bool isCopy = false; ///< If true, a new file gets the mode of `source`. Otherwise everybody can read it.
+};
+
+/// Reads a secret from the terminal into `path`, unless that file exists. Its folder is private, and git ignores it.
+struct AskForSecret {
+    std::string path;
+};
+
+/// Puts a secret where only `user` can read it. An empty user is root.
+struct InstallSecret {
+    std::string source, path, user;
 };
 
 /// Copies the unit of a Debian package to `path`.
@@ -119,10 +130,10 @@ struct CommitFiles {
 } // namespace action
 
 using RolloutAction = std::variant<action::EnterFolder, action::MakeDataFolder, action::MakeAccount,
-    action::InstallPackages, action::InstallFile, action::CopyPackagedUnit, action::RemoveFiles,
-    action::AllowLateAddress, action::ProbeAddresses, action::ControlUnits, action::ControlServices,
-    action::RemoveContainers, action::RunPairScript, action::RunAmtool, action::ApplyManifests, action::UpgradeRelease,
-    action::RunKubectl, action::CommitFiles>;
+    action::InstallPackages, action::InstallFile, action::AskForSecret, action::InstallSecret, action::CopyPackagedUnit,
+    action::RemoveFiles, action::AllowLateAddress, action::ProbeAddresses, action::ControlUnits,
+    action::ControlServices, action::RemoveContainers, action::RunPairScript, action::RunAmtool, action::ApplyManifests,
+    action::UpgradeRelease, action::RunKubectl, action::CommitFiles>;
 
 struct RolloutStep {
     std::string text;

@@ -136,7 +136,7 @@ SyncedServer describeSyncedServer(const PairMember& member, const std::string& n
         .tool = member->kind == ServerKind::Prometheus ? "promtool" : "amtool"};
 }
 
-tl::unexpected<Error> refuseSharedSecrets(const std::string& file, const std::string& other, const std::string& server)
+std::unexpected<Error> refuseSharedSecrets(const std::string& file, const std::string& other, const std::string& server)
 {
     return refuse(I18n::tr("The second machine would get %1, which may hold secrets of %2. Give %3 a file of its own, "
                            "with only its variables."),

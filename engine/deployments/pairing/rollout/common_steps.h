@@ -32,6 +32,7 @@ std::vector<std::string> listConfigurationPaths(const PairMember& member);
 /// Returns the other files and folders that the server's flags and variables name.
 std::vector<std::string> listStartupPaths(const PairMember& member);
 SyncedServer describeSyncedServer(const PairMember& member, const std::string& name);
-tl::unexpected<Error> refuseSharedSecrets(const std::string& file, const std::string& other, const std::string& server);
+std::unexpected<Error> refuseSharedSecrets(
+    const std::string& file, const std::string& other, const std::string& server);
 
 } // namespace halab::pairing

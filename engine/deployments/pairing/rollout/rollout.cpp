@@ -40,12 +40,6 @@ void startPathsAt(const std::string& folder, std::vector<RolloutStep>& steps)
         }
 }
 
-action::RunAmtool makeAmtoolAction(const PairPlatform& platform, action::Words arguments)
-{
-    const PairMember first = platform.draft().first(ServerKind::Alertmanager);
-    return {platform.enterServer(first), "http://" + findOwnWebAddress(first), std::move(arguments)};
-}
-
 /// Names the alerts that the empty Prometheus would fire falsely, and silences them before it starts.
 void addSilenceStep(const PairPlatform& platform, std::vector<RolloutStep>& steps)
 {
@@ -119,6 +113,12 @@ std::vector<RolloutStep> listFinalSteps(const PairPlatform& platform, bool addsS
 
 } // namespace
 
+action::RunAmtool makeAmtoolAction(const PairPlatform& platform, action::Words arguments)
+{
+    const PairMember first = platform.draft().first(ServerKind::Alertmanager);
+    return {platform.enterServer(first), "http://" + findOwnWebAddress(first), std::move(arguments)};
+}
+
 Status addRollout(PairPlatform& platform)
 {
     PairDraft& draft = platform.draft();
@@ -142,7 +142,7 @@ Status addRollout(PairPlatform& platform)
     std::ranges::move(
         listFinalSteps(platform, std::ranges::any_of(draft.members(), &PairMember::isNew)), std::back_inserter(steps));
     startPathsAt(draft.options().folder, steps);
-    draft.result().rollout = std::move(steps);
+    std::ranges::move(steps, std::back_inserter(draft.result().rollout)); // after the steps of the heartbeat
     return {};
 }
 

@@ -11,5 +11,7 @@ namespace halab::pairing {
 Status addRollout(PairPlatform& platform);
 /// Returns the platform's steps for an undo, with paths that start at PairOptions::folder.
 std::vector<RolloutStep> describeUndoSteps(PairPlatform& platform);
+/// Returns the action that runs amtool for the first Alertmanager.
+action::RunAmtool makeAmtoolAction(const PairPlatform& platform, action::Words arguments);
 
 } // namespace halab::pairing

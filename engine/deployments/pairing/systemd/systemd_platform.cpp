@@ -1,7 +1,7 @@
 #include "pairing/systemd/systemd_platform.h"
 
-#include "base/ranges.h"
 #include "base/regex.h"
+#include "deploy/pair_files.h"
 #include "deploy/paths.h"
 #include "deploy/setups.h"
 #include "deploy/sources/container.h"
@@ -61,6 +61,7 @@ Status SystemdPlatform::copyToSecondMachine(const PairMember& first, const Serve
             ? draft().text(file)
             : copyUnitFile(draft().text(file), file, describeCopy(first, unit));
         HALAB_TRY(text);
+        draft().result().originalsOfCopies[copy] = file;
         draft().write(copy, (file == first->location.file ? comment : "") + *text, describeSibling());
     }
     return {};
@@ -78,13 +79,14 @@ Status SystemdPlatform::copyOnSameMachine(const PairMember& first, const ServerU
             : deploy::resolvePath(unit.key.etcFolder, path);
     };
     const UnitCopy copy = describeCopy(first, unit);
-    const bool needsWritablePath =
-        !unit.setting("ProtectSystem").empty() && !containsValue(unit.listWords("ReadWritePaths"), copy.firstData);
+    const bool needsWritablePath = !unit.setting("ProtectSystem").empty() &&
+        !std::ranges::contains(unit.listWords("ReadWritePaths"), copy.firstData);
     for (const auto& [file, path] : unit.installedPaths(name)) {
         auto text = file == unit.files.defaultsFile ? draft().text(file) : copyUnitFile(draft().text(file), file, copy);
         HALAB_TRY(text);
         if (!unit.files.defaultsFile.empty())
             replaceAll(*text, "/etc/default/" + unit.key.name + "\n", "/etc/default/" + name + "\n");
+        draft().result().originalsOfCopies[pathOf(path)] = file;
         draft().write(pathOf(path),
             needsWritablePath ? withServiceSetting(*text, "ReadWritePaths=" + copy.secondData) : *text,
             describeSibling());
@@ -125,6 +127,17 @@ std::string SystemdPlatform::chooseDataFolder(const PairMember& sibling) const
         isUsed);
 }
 
+Result<SecretMount> SystemdPlatform::mountSecret(const std::string& name, const std::string& /*reason*/)
+{
+    const ServerUnit unit = unitOf(draft().first(ServerKind::Alertmanager));
+    if (unit.isOn("DynamicUser"))
+        return refuse(I18n::tr("%1 has a dynamic user, who cannot own a private file with the URL."), {unit.key.name});
+    // The path is outside /etc, which may be the folder that the owner commits.
+    const std::string file = deploy::resolvePath(deploy::pairSecretsFolderName, name);
+    const std::string path = "/usr/local/etc/" + unit.key.name + "/" + name;
+    return SecretMount{.file = file, .path = path, .actions = {action::InstallSecret{file, path, unit.user()}}};
+}
+
 Status SystemdPlatform::addFirstArguments(
     const PairMember& member, const std::vector<std::string>& arguments, const std::string& reason)
 {
@@ -142,8 +155,8 @@ Status SystemdPlatform::addFirstArguments(
 
 Result<std::string> SystemdPlatform::setIdentityVariable(const PairMember& member, const std::string& reason)
 {
-    const std::string value = member.isNew ? "second" : "first", line = identityVariable + ("=" + value),
-                      &file = member->location.file;
+    std::string value = member.isNew ? "second" : "first";
+    const std::string line = identityVariable + ("=" + value), &file = member->location.file;
     draft().write(file,
         file == unitOf(member).files.defaultsFile ? withFinalLine(draft().text(file), line)
                                                   : withServiceSetting(draft().text(file), "Environment=" + line),

@@ -23,6 +23,7 @@ public:
     Status addFirstArguments(
         const PairMember& member, const std::vector<std::string>& arguments, const std::string& reason) override;
     Result<std::string> setIdentityVariable(const PairMember& member, const std::string& reason) override;
+    Result<SecretMount> mountSecret(const std::string& name, const std::string& reason) override;
     std::vector<PathUse> listPathUses() const override;
     Result<MachineSync> describeSync() override;
     std::vector<RolloutStep> describeRollout() override;

@@ -121,7 +121,10 @@ std::vector<RolloutStep> SystemdPlatform::describeRollout()
     }
     for (const auto& [file, path] : listInstalledPaths())
         if (file != path)
-            install.actions.emplace_back(action::InstallFile{file, path, !draft().original().files.contains(file)});
+            install.actions.emplace_back(action::InstallFile{.source = file,
+                .path = path,
+                .isNew = !draft().original().files.contains(file),
+                .isCopy = draft().result().originalsOfCopies.contains(file)});
     install.actions.emplace_back(action::ControlUnits{UnitVerb::ReadUnitFiles});
     RolloutStep reload{.text = I18n::tr("Reload Prometheus.")};
     for (const PairMember& member : draft().members()) {

@@ -1,7 +1,6 @@
 #include "pairing/systemd/systemd_sibling.h"
 
 #include "base/edit/annotated_line.h"
-#include "base/ranges.h"
 #include "base/regex.h"
 #include "base/text.h"
 #include "pairing/machine_paths.h"
@@ -43,7 +42,7 @@ CopiedValue copyHook(const UnitEntry& entry, const UnitCopy& copy)
     const auto words = splitUnitCommand(command);
     if (words.empty())
         return command;
-    if (containsValue(words, ";"))
+    if (std::ranges::contains(words, ";"))
         return refuseEntry(entry, copy);
     const std::string program(fileNameOf(words.front()));
     const auto hasArgument = [&](const auto& predicate) {
@@ -72,7 +71,7 @@ CopiedValue copyHook(const UnitEntry& entry, const UnitCopy& copy)
     };
     const auto hasVariable = [](const std::string& word) { return word.find_first_of("$%") != std::string::npos; };
     const bool preparesFolder = program == "mkdir" || program == "chown" || program == "chmod" ||
-        (program == "install" && containsValue(words, "-d"));
+        (program == "install" && std::ranges::contains(words, "-d"));
     if (!hasArgument(hasVariable) && (preparesFolder || (program == "rm" && !hasArgument(isOutsideData))))
         return withSecondData(command, copy);
     return refuseAt(entry.value.location,
@@ -100,7 +99,7 @@ CopiedValue adaptEntry(const UnitEntry& entry, const UnitCopy& copy)
     const std::string& value = entry.value.value;
     if (key.starts_with("Exec") && key != "ExecStart")
         return copyHook(entry, copy);
-    if (containsValue(std::array{"BindsTo", "PartOf", "Requires", "Requisite"}, key))
+    if (std::ranges::contains(std::array{"BindsTo", "PartOf", "Requires", "Requisite"}, key))
         return copyRequirement(entry, copy);
     if (key == "StandardOutput" || key == "StandardError") // two servers would write one file
         return value.find(':') == std::string::npos ? std::optional(value) : std::nullopt;

@@ -1,6 +1,5 @@
 #include "pairing/systemd/systemd_unit.h"
 
-#include "base/ranges.h"
 #include "deploy/paths.h"
 #include "deploy/sources/shell/words.h"
 
@@ -44,7 +43,7 @@ std::vector<std::string> ServerUnit::listWords(std::string_view name) const
 
 bool ServerUnit::isOn(std::string_view name) const
 {
-    return containsValue(std::array{"1", "on", "true", "yes"}, setting(name));
+    return std::ranges::contains(std::array{"1", "on", "true", "yes"}, setting(name));
 }
 
 std::string ServerUnit::user() const

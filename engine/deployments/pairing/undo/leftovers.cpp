@@ -37,7 +37,7 @@ Status checkServersAreSingle(const PairDraft& draft)
         auto members = draft.members(kind);
         std::erase_if(members, [](const PairMember& member) { return member.isNew; });
         if (members.size() > 1)
-            return tl::unexpected(Error{.kind = ErrorKind::Unsupported,
+            return std::unexpected(Error{.kind = ErrorKind::Unsupported,
                 .message = formatText(I18n::tr("%1 would be left beside %2. It was added or changed after the patch. "
                                                "Take that edit back, and try again."),
                     {members.back()->name, members.front()->name}),
@@ -75,7 +75,7 @@ Status checkAddresses(const PairDraft& draft, const deploy::Deployment& restored
         for (const deploy::SourceValue& address : listUsedAddresses(server))
             if (const auto reached = draft.resolve(from, address.value).servers;
                 !reached.empty() && std::ranges::all_of(reached, isRemoved))
-                return tl::unexpected(locateLeftover(draft, address.location, describeStaleReference(address.value)));
+                return std::unexpected(locateLeftover(draft, address.location, describeStaleReference(address.value)));
     }
     return {};
 }
@@ -98,7 +98,7 @@ Status checkServiceNames(PairDraft& draft, const deploy::Deployment& restored)
             const SourceLocation location{file, int(line - lines.begin()) + 1};
             if (std::ranges::any_of(restored.servers,
                     [&](const deploy::DeployedServer& server) { return server.location.file == location.file; }))
-                return tl::unexpected(locateLeftover(draft, location, describeStaleReference(name)));
+                return std::unexpected(locateLeftover(draft, location, describeStaleReference(name)));
             const auto message = formatText(I18n::tr("This still names %1, which the undo removes."), {name});
             draft.warn("%1", {locateLeftover(draft, location, message).toString()});
         }
@@ -109,7 +109,7 @@ Status checkServiceNames(PairDraft& draft, const deploy::Deployment& restored)
 Status checkForNewErrors(const PairDraft& draft, std::set<std::string> known)
 {
     const auto refuseAt = [&](const SourceLocation& location, const std::string& message) {
-        return tl::unexpected(locateLeftover(draft, location,
+        return std::unexpected(locateLeftover(draft, location,
             formatText(I18n::tr("The undo would leave an error. Change this first, and try again: %1"), {message})));
     };
     for (const Error& error : draft.original().errors)

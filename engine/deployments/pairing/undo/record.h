@@ -5,7 +5,6 @@
 
 #include "base/result.h"
 #include "deploy/deployment.h"
-#include "pairing/undo/outline.h"
 
 #include <cstddef>
 #include <cstdint>
@@ -24,37 +23,17 @@ struct TextSplice {
     std::string text = {};
 };
 
-/// Finds a node of the outline among its siblings, and takes back what the patch did to it.
-struct UndoStep {
-    enum class Action {
-        Enter, ///< The node is the user's. `children` say what has changed in it.
-        Drop, ///< The patch added it. It goes with all that was added to it later.
-        Prune, ///< The patch added it. It stays if it has other children than those in `children`.
-        Default, ///< The patch spelled out a default in a new parent. It stays if that parent does.
-        Replace, ///< `text` was in place of the value, apart from its first `head` and last `tail` bytes.
-        Insert, ///< The patch removed `text`, which was the child at `index`.
-        Lost, ///< The patch removed a secret, which is not recorded.
-    };
-
-    Action action = Action::Enter;
-    OutlineNode::Kind kind = OutlineNode::Kind::Member;
-    std::size_t index = 0; ///< Among its siblings. Decides between equal ones.
-    std::uint32_t digest = 0;
-    std::vector<std::uint32_t> marks = {}; ///< The rarest marks of the node. For a member, the hash of its key.
-    std::size_t sharedMarks = 0; ///< The most of `marks` that another sibling had.
-    std::size_t blanksAbove = 0, blanksBelow = 0; ///< The blank lines that were added with the node: 0 or 1.
-    std::size_t head = 0, tail = 0;
-    std::size_t quotes = 0; ///< 1 if the patch put a word in quotes.
-    std::string text = {};
-    std::vector<UndoStep> children = {};
+/// The lines [from, to) that a patch has left in place of others. They begin at the byte `offset` of the patched file.
+struct UndoHunk {
+    std::size_t from = 0, to = 0, offset = 0;
+    std::vector<TextSplice> splices = {}; ///< Restore the old lines. Their offsets count from `offset`.
 };
 
-/// Two ways back for a file: `splices` restore every byte while it still has `digest`, and `steps` serve after that.
 struct FileUndo {
-    std::optional<std::uint32_t> digest = {};
-    std::vector<TextSplice> splices = {};
-    std::vector<UndoStep> steps = {};
-    std::vector<std::uint32_t> comments = {}; ///< The hashes of the comment lines that the patch added.
+    std::optional<std::uint32_t> digest = {}; ///< Of the patched file. std::nullopt if the patch replaced a secret.
+    /// For each line of the patched file. Format 1 has none, so it restores only a file that still has `digest`.
+    std::vector<std::string> lineHashes = {};
+    std::vector<UndoHunk> hunks = {};
 };
 
 /// One run of `halab pair`. Paths are relative to the folder of the record.
@@ -70,9 +49,10 @@ struct RecordedPatch {
 using UndoRecord = std::vector<RecordedPatch>; ///< Oldest first.
 
 std::uint32_t digestFile(std::string_view text);
+std::string formatRecordHash(std::uint32_t hash);
 
 std::string formatUndoRecord(const UndoRecord& record);
-/// Fails with the line if `text` is not a record of format 1, exceeds a limit, or names a path outside its folder.
+/// Fails with the line if `text` is not a record of format 1 or 2, exceeds a limit, or names a path outside its folder.
 Result<UndoRecord> parseUndoRecord(const std::string& text, const std::string& file);
 
 } // namespace halab::pairing

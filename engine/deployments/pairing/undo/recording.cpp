@@ -7,7 +7,6 @@
 #include "pairing/undo/file_undo.h"
 #include "pairing/undo/leftovers.h"
 #include "pairing/undo/undo.h"
-#include "redact/messages.h"
 
 namespace halab::pairing {
 
@@ -56,8 +55,7 @@ void addUndoRecord(PairDraft& draft, const std::string& deploymentName)
         if (old == originals.end()) {
             patch.addedFiles[path] = digestFile(text);
         } else if (old->second != text && !updateAddedFile(*record, path, old->second, text)) {
-            const auto secrets = redact::findSecretsInFiles({*old});
-            patch.changedFiles[path] = recordFileUndo(file, old->second, text, secrets);
+            patch.changedFiles[path] = recordFileUndo(file, old->second, text);
         }
     }
     record->push_back(std::move(patch));

@@ -66,15 +66,10 @@ Status revertPatch(const deploy::DeploymentInput& input, const std::string& fold
         }
         const auto currentLine = [&](int line) { return edit::followLine(text->second, input.files.at(file), line); };
         auto reverted = revertFile(file, text->second, undo);
-        if (!reverted) {
-            reverted.error().line = currentLine(reverted.error().line);
-            return tl::unexpected(reverted.error());
-        }
+        HALAB_TRY(reverted);
         constexpr std::size_t placesMax = 8;
-        for (const auto& [lines, places] :
-            {std::pair(&reverted->droppedLines, &remarks.dropped), std::pair(&reverted->missedLines, &remarks.missed)})
-            for (std::size_t i = 0; i < std::min(lines->size(), placesMax); ++i)
-                appendUnique(*places, file + ":" + std::to_string(currentLine(lines->at(i))));
+        for (std::size_t i = 0; i < std::min(reverted->missedLines.size(), placesMax); ++i)
+            appendUnique(remarks.missed, file + ":" + std::to_string(currentLine(reverted->missedLines[i])));
         text->second = std::move(reverted->text);
     }
     return {};
@@ -151,12 +146,18 @@ Result<PairResult> buildUndo(const deploy::DeploymentInput& input, const PairOpt
         result.warnings.push_back(
             formatText(I18n::tr("Your edits in what the pair added are dropped: %1. --apply backs them up."),
                 {joined(remarks.dropped)}));
+    const auto missed =
+        formatText(I18n::tr("A change of the pair was edited or moved, so take it back by hand. Look at %1."),
+            {joined(remarks.missed)});
     if (!remarks.missed.empty())
-        result.warnings.push_back(formatText(
-            I18n::tr("A change of the pair was edited or moved, and may stay. Look at %1."), {joined(remarks.missed)}));
+        result.warnings.push_back(missed);
     auto restored = deploy::rereadDeployment(input, std::move(texts));
-    for (const auto& [name, recorded] : groupByDeployment(*record, options.folder))
-        HALAB_TRY(addWayBack(input, restored, name, recorded, record->front().errors, result));
+    for (const auto& [name, recorded] : groupByDeployment(*record, options.folder)) {
+        auto added = addWayBack(input, restored, name, recorded, record->front().errors, result);
+        if (!added && !remarks.missed.empty())
+            added.error().message += ' ' + missed;
+        HALAB_TRY(added);
+    }
     result.headline = std::ranges::all_of(*record, [](const RecordedPatch& patch) { return patch.kinds.empty(); })
         ? I18n::tr("The patch takes back the recorded changes. They added no server, so all servers stay.")
         : I18n::tr("The patch takes the pair back. The data of the second servers stays.");
@@ -170,17 +171,6 @@ PairResult planUndo(const deploy::DeploymentInput& input, const PairOptions& opt
     auto result = buildUndo(input, options);
     if (!result)
         return {.problem = redact::redactMessage(result.error().toString(), redact::findSecretsInFiles(input.files))};
-    edit::FileTexts touched;
-    std::string diff;
-    for (const auto& [file, text] : input.files)
-        if (const auto changed = result->files.find(file); changed != result->files.end()) {
-            touched[file] = text;
-            diff += edit::formatUnifiedDiff(file, text, changed->second);
-        } else if (result->removedFiles.contains(file)) {
-            diff += touched[file] = text;
-        }
-    if (redact::findSecretsInFiles(touched).replaceIn(diff) != diff)
-        result->warnings.push_back(I18n::tr("The patch shows a secret. Do not share it."));
     return std::move(*result);
 }
 

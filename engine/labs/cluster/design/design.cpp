@@ -31,12 +31,12 @@ bool isNameTaken(const Site& site, const Nodes& nodes, const std::string& name)
         std::ranges::find(nodes, name, &NodeSpec::name) != nodes.end();
 }
 
-tl::unexpected<Error> notFoundError(const std::string& what, const std::string& name)
+std::unexpected<Error> notFoundError(const std::string& what, const std::string& name)
 {
     return fail(ErrorKind::NotFound, "there is no " + what + " “" + name + "” in this cluster");
 }
 
-tl::unexpected<Error> limitError(std::size_t count, const std::string& what)
+std::unexpected<Error> limitError(std::size_t count, const std::string& what)
 {
     return fail(
         ErrorKind::Limit, "the cluster already has " + std::to_string(count) + " " + what + ", which is the limit");

@@ -1,7 +1,6 @@
 #include "cluster/design/design_links.h"
 
 #include "base/i18n.h"
-#include "base/ranges.h"
 #include "base/url.h"
 #include "base/yaml_access.h"
 #include "cluster/design/link_settings.h"
@@ -132,7 +131,7 @@ std::vector<DesignLink> listPossibleLinks(const std::vector<NodeSpec>& nodes, co
             const NodeSpec &from = isOutgoing ? *own : other, &to = isOutgoing ? other : *own;
             const DesignLink link{.from = from.name, .to = to.name, .layer = rule.layer};
             if (other.name != node && from.kind == rule.from && to.kind == rule.to && !isServiceStandIn(to) &&
-                !containsValue(existing, link))
+                !std::ranges::contains(existing, link))
                 out.push_back(link);
         }
     }
@@ -185,11 +184,11 @@ std::vector<DeadAddress> findDeadAddresses(const std::vector<NodeSpec>& nodes)
         for (const std::string& address : listConfiguredAddresses(node)) {
             const auto parts = splitHostPort(address);
             const auto peer = std::ranges::find(nodes, parts ? parts->first : std::string(), &NodeSpec::name);
-            const bool isWrongPeerPort = containsValue(peers, address) && peer != nodes.end() && peer->names.empty() &&
-                flagValuesOf(*peer, "cluster.listen-address").empty() &&
+            const bool isWrongPeerPort = std::ranges::contains(peers, address) && peer != nodes.end() &&
+                peer->names.empty() && flagValuesOf(*peer, "cluster.listen-address").empty() &&
                 parts->second != std::to_string(kindOf(peer->kind).secondaryPort);
             const DeadAddress dead{.node = node.name, .address = address};
-            if ((isWrongPeerPort || names.resolve(node, address).empty()) && !containsValue(out, dead))
+            if ((isWrongPeerPort || names.resolve(node, address).empty()) && !std::ranges::contains(out, dead))
                 out.push_back(dead);
         }
     }

@@ -1,8 +1,9 @@
 #include "cluster/design/document.h"
 
-#include "base/ranges.h"
 #include "cluster/design/lab_text.h"
 #include "cluster/design/workshop.h"
+
+#include <algorithm>
 
 namespace halab::lab {
 
@@ -12,8 +13,8 @@ DesignOrigin designOriginOf(const Exercise& exercise)
         return DesignOrigin::Exercise;
     if (exercise.hasRealIntervals)
         return DesignOrigin::Drawing;
-    const bool hasLabTimings = exercise.title == workshopTitle || containsValue(exercise.timings, "workshop") ||
-        containsValue(exercise.timings, "classroom");
+    const bool hasLabTimings = exercise.title == workshopTitle || std::ranges::contains(exercise.timings, "workshop") ||
+        std::ranges::contains(exercise.timings, "classroom");
     return hasLabTimings ? DesignOrigin::Workshop : DesignOrigin::Deployment;
 }
 

@@ -1,7 +1,6 @@
 #include "cluster/design/link_edits.h"
 
 #include "base/i18n.h"
-#include "base/ranges.h"
 #include "base/url.h"
 #include "base/yaml_access.h"
 #include "cluster/design/link_settings.h"
@@ -110,7 +109,7 @@ private:
         auto nodes = m_nodes;
         std::ranges::find(nodes, m_from.name, &NodeSpec::name)->files[mainConfigPathOf(m_from)] =
             edit::textOf(file.lines());
-        return containsValue(
+        return std::ranges::contains(
             listDesignLinks(nodes), DesignLink{.from = m_from.name, .to = m_to.name, .layer = m_layer});
     }
 
@@ -149,7 +148,7 @@ private:
         std::vector<std::string> out;
         for (const HostAlias& alias : m_to.plays.empty() ? std::vector<HostAlias>() : aliasesOf(m_to)) {
             const auto address = Endpoint{.host = alias.name.substr(0, alias.name.find('@')), .port = alias.port};
-            if (alias.port != 0 && leadsToEnd(address.toString()) && !containsValue(out, address.toString()))
+            if (alias.port != 0 && leadsToEnd(address.toString()) && !std::ranges::contains(out, address.toString()))
                 out.push_back(address.toString());
         }
         return out.empty() ? std::vector{webAddressOf(m_to)} : out;
@@ -221,7 +220,7 @@ private:
     static void addFlagValue(NodeSpec& node, std::string_view flag, const std::string& value)
     {
         auto values = flagValuesOf(node, flag);
-        if (!containsValue(values, value))
+        if (!std::ranges::contains(values, value))
             values.push_back(value);
         setFlagValues(node, flag, values);
     }
@@ -244,7 +243,7 @@ private:
     void leaveCluster()
     {
         const auto isPeerOf = [&](const NodeSpec& node, const std::string& other) {
-            return containsValue(
+            return std::ranges::contains(
                 listDesignLinks(m_nodes), DesignLink{.from = node.name, .to = other, .layer = LinkLayer::Gossip});
         };
         std::vector<NodeSpec*> remaining;
@@ -270,14 +269,14 @@ private:
 Result<std::vector<NodeSpec>> withLinkAdded(
     std::vector<NodeSpec> nodes, const DesignLink& link, const std::string& matchers)
 {
-    if (!containsValue(listPossibleLinks(nodes, link.from), link))
+    if (!std::ranges::contains(listPossibleLinks(nodes, link.from), link))
         return fail(ErrorKind::InvalidInput,
             formatText(I18n::tr("%1 already has this link to %2, or cannot have it."), {link.from, link.to}));
     LinkEditor editor(nodes, link);
-    if (containsValue(listDesignLinks(nodes), link)) // it has a wrong port
+    if (std::ranges::contains(listDesignLinks(nodes), link)) // it has a wrong port
         HALAB_TRY(editor.remove());
     HALAB_TRY(editor.add(matchers));
-    if (containsValue(listPossibleLinks(nodes, link.from), link))
+    if (std::ranges::contains(listPossibleLinks(nodes, link.from), link))
         return fail(ErrorKind::Unsupported,
             formatText(I18n::tr("The configuration of %1 has an error. Correct it first."), {link.from}));
     return nodes;
@@ -285,15 +284,15 @@ Result<std::vector<NodeSpec>> withLinkAdded(
 
 Result<std::vector<NodeSpec>> withLinkRemoved(std::vector<NodeSpec> nodes, const DesignLink& link)
 {
-    if (!containsValue(listDesignLinks(nodes), link))
+    if (!std::ranges::contains(listDesignLinks(nodes), link))
         return fail(ErrorKind::NotFound, formatText(I18n::tr("%1 has no such link to %2."), {link.from, link.to}));
     const auto before = nodes;
     LinkEditor editor(nodes, link);
     HALAB_TRY(editor.remove());
-    if (!containsValue(listDesignLinks(nodes), link))
+    if (!std::ranges::contains(listDesignLinks(nodes), link))
         return nodes;
     auto unchanged = before; // the error's line must be that of the file as it stays
-    return tl::unexpected(LinkEditor(unchanged, link).explainRemainingLink());
+    return std::unexpected(LinkEditor(unchanged, link).explainRemainingLink());
 }
 
 } // namespace halab::lab

@@ -1,7 +1,6 @@
 #include "cluster/design/stand_in_edits.h"
 
 #include "base/i18n.h"
-#include "base/ranges.h"
 #include "cluster/design/design_links.h"
 #include "cluster/design/forms/design_form.h"
 #include "cluster/design/link_settings.h"
@@ -43,7 +42,7 @@ std::optional<Result<std::string>> applyStandInEdit(ClusterDesign& design, const
         DesignEdit::remove, DesignEdit::rename, DesignEdit::move, DesignEdit::replicate, DesignEdit::swap};
     const bool isLinkEdit = change.verb == DesignEdit::link || change.verb == DesignEdit::unlink;
     const std::string& name = isLinkEdit ? change.to : change.name;
-    if ((!isLinkEdit && !containsValue(nodeVerbs, change.verb)) ||
+    if ((!isLinkEdit && !std::ranges::contains(nodeVerbs, change.verb)) ||
         std::ranges::count(design.nodes, name, &NodeSpec::name) > 0)
         return std::nullopt;
     const auto parts = findPartsOfNode(withStandIns(design.nodes, design.site), name);
@@ -58,7 +57,7 @@ std::optional<Result<std::string>> applyStandInEdit(ClusterDesign& design, const
             formatText(I18n::tr("%1 stands in for real addresses. Change them in its settings."), {name}));
     for (const DesignPart& part : parts)
         if (const auto removed = removeDesignPart(design, part, {}); !removed)
-            return tl::unexpected(removed.error());
+            return std::unexpected(removed.error());
     return name;
 }
 

@@ -2,7 +2,6 @@
 
 #include "alertmanager/config/config.h"
 #include "base/i18n.h"
-#include "base/ranges.h"
 #include "base/text.h"
 #include "base/url.h"
 #include "base/yaml_access.h"
@@ -27,7 +26,8 @@ std::string describeDestination(const yaml::Node& config, const NotificationEndp
     for (const yaml::Node& receiver : itemsOf(&config, "receivers"))
         for (const yaml::Node& integration : itemsOf(&receiver, section))
             if (const auto name = memberText(&integration, service.isMail() ? "to" : "channel"); !name.empty() &&
-                name.find("{{") == std::string::npos && containsValue(service.receivers, memberText(&receiver, "name")))
+                name.find("{{") == std::string::npos &&
+                std::ranges::contains(service.receivers, memberText(&receiver, "name")))
                 names.insert(name);
     const auto known = std::ranges::find(
         receiverServices(), section, [](const ReceiverService& entry) { return std::string_view(entry.section); });
@@ -66,7 +66,7 @@ public:
         std::erase_if(addresses, [&](const std::string& address) {
             const auto found = m_names.resolve(server, address);
             scrapesLabNodes = scrapesLabNodes || (!found.empty() && m_labNodes.contains(found.front()));
-            return !found.empty() || containsValue(server.unreachable, address);
+            return !found.empty() || std::ranges::contains(server.unreachable, address);
         });
         for (const std::string& address : addresses) {
             const auto alias = parseHostAlias(address);

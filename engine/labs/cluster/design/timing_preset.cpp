@@ -1,6 +1,5 @@
 #include "cluster/design/timing_preset.h"
 
-#include "base/ranges.h"
 #include "base/text.h"
 #include "base/yaml.h"
 #include "cluster/nodes/kinds.h"
@@ -97,13 +96,14 @@ std::string argumentFlagName(const std::string& argument) { return argument.subs
 void revertTimingFlags(std::vector<std::string>& arguments, const NodeSpec& loaded)
 {
     std::erase_if(arguments, [&](const std::string& argument) {
-        return containsValue(loaded.arguments, argument) && !containsValue(loaded.originalArguments, argument);
+        return std::ranges::contains(loaded.arguments, argument) &&
+            !std::ranges::contains(loaded.originalArguments, argument);
     });
     for (const std::string& argument : loaded.originalArguments) {
         const auto isSameFlag = [&](const std::string& other) {
             return argumentFlagName(other) == argumentFlagName(argument);
         };
-        if (!containsValue(loaded.arguments, argument) && std::ranges::none_of(arguments, isSameFlag))
+        if (!std::ranges::contains(loaded.arguments, argument) && std::ranges::none_of(arguments, isSameFlag))
             arguments.push_back(argument);
     }
 }
@@ -120,10 +120,12 @@ void applyTimingFlags(std::vector<std::string>& arguments, const NodeSpec& loade
     for (const std::string& argument : loaded.arguments) {
         const auto original = argumentsLike(loaded.originalArguments, argument),
                    timed = argumentsLike(loaded.arguments, argument);
-        if (original == timed || argumentsLike(designed, argument) != original || containsValue(arguments, argument))
+        if (original == timed || argumentsLike(designed, argument) != original ||
+            std::ranges::contains(arguments, argument))
             continue;
-        std::erase_if(arguments,
-            [&](const std::string& other) { return containsValue(original, other) && !containsValue(timed, other); });
+        std::erase_if(arguments, [&](const std::string& other) {
+            return std::ranges::contains(original, other) && !std::ranges::contains(timed, other);
+        });
         // The loader sorts flags by name.
         const auto next = std::ranges::find_if(
             arguments, [&](const std::string& other) { return argumentFlagName(other) > argumentFlagName(argument); });
@@ -203,7 +205,7 @@ std::string TimingPreset::toYaml(const std::vector<NodeSpec>& nodes) const
         }
         std::set<std::string> flags;
         for (const std::string& argument : running.arguments)
-            if (const std::string flag = argumentFlagName(argument); !containsValue(node.arguments, argument))
+            if (const std::string flag = argumentFlagName(argument); !std::ranges::contains(node.arguments, argument))
                 flags.insert(flag.substr(2) + ": " +
                     (flag == argument ? "true" : yaml::quoteScalar(argument.substr(flag.size() + 1))));
         arguments.intersect(std::string(kindOf(node.kind).keyword), flags);

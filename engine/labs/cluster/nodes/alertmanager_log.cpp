@@ -7,6 +7,7 @@
 #include "explain/logs/history_event_parser.h"
 #include "explain/logs/log_silences.h"
 #include "host/vocabulary.h"
+#include "tracking/event_fields.h"
 
 #include <algorithm>
 #include <array>
@@ -50,12 +51,12 @@ AlertmanagerLogTranslator::AlertmanagerLogTranslator(const NodeSpec& spec, Host&
     , m_trace(trace)
     , m_subscription(trace.subscribe(
           [this](const Event& event) {
-              if (event.fieldText("from") == m_host.name())
-                  m_deliveries[event.fieldText("group")] = {.to = event.node,
-                      .status = event.fieldText("status"),
-                      .reason = parseNotificationReason(event.fieldText("reason_told")),
-                      .firing = event.fieldInteger("firing"),
-                      .resolved = event.fieldInteger("resolved")};
+              if (field::from(event) == m_host.name())
+                  m_deliveries[field::group(event)] = {.to = event.node,
+                      .status = field::status(event),
+                      .reason = parseNotificationReason(field::reportedReason(event)),
+                      .firing = field::firing(event),
+                      .resolved = field::resolved(event)};
           },
           kind::notificationReceived))
     , m_eventConverter({.peer = [this](const std::string& peer) { return nodeNameOfPeer(peer); },
@@ -163,7 +164,7 @@ void AlertmanagerLogTranslator::cancelFlushDeadline(const std::string& group)
 void AlertmanagerLogTranslator::record(Event event)
 {
     if (event.kind == kind::decision)
-        cancelFlushDeadline(event.fieldText("group"));
+        cancelFlushDeadline(field::group(event));
     m_host.trace().record(event.kind, std::move(event.fields), event.reason, std::move(event.text));
 }
 

@@ -17,11 +17,6 @@ namespace {
 constexpr std::size_t inFlightRequestsMax = 256;
 constexpr std::size_t forwardedBodyBytesMax = 8 * 1024 * 1024;
 
-http::Response plainTextResponse(int status, std::string text)
-{
-    return {.status = status, .headers = {{"Content-Type", "text/plain; charset=utf-8"}}, .body = std::move(text)};
-}
-
 /// Returns true for a header that describes one connection and must not be forwarded.
 bool isHopByHopHeader(const std::string& name)
 {
@@ -66,9 +61,9 @@ private:
     void handleRequest(const http::Request& request, const http::Responder& responder)
     {
         if (request.path == "/-/healthy")
-            return responder.send(plainTextResponse(200, "OK"));
+            return responder.send(http::plainTextResponse(200, "OK"));
         if (m_options.targets.empty() || m_inFlightRequests.size() >= inFlightRequestsMax)
-            return responder.send(plainTextResponse(503, "no server is available to handle this request\n"));
+            return responder.send(http::plainTextResponse(503, "no server is available to handle this request\n"));
         forward(request, responder, m_nextTargetIndex++, m_options.targets.size());
     }
 
@@ -79,7 +74,7 @@ private:
         const auto& target = m_options.targets[targetIndex % m_options.targets.size()];
         const auto url = parseUrl("http://" + target);
         if (!url)
-            return responder.send(plainTextResponse(502, target + ": " + url.error().message + "\n"));
+            return responder.send(http::plainTextResponse(502, target + ": " + url.error().message + "\n"));
         http::ClientRequest out;
         out.method = request.method;
         out.url = *url;
@@ -101,7 +96,7 @@ private:
                     {{"from", m_host.network().nameOf(request.peer)}, {"to", to}, {"path", request.path},
                         {"status", std::int64_t{response ? response->status : 502}}});
                 responder.send(response ? withoutHopByHopHeaders(std::move(*response))
-                                        : plainTextResponse(502, response.error().message + "\n"));
+                                        : http::plainTextResponse(502, response.error().message + "\n"));
             });
     }
 

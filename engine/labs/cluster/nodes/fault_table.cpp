@@ -1,7 +1,6 @@
 // Defines each fault: its texts, when it is possible, and how it is applied. faults.cpp has what all faults share.
 
 #include "base/i18n.h"
-#include "base/ranges.h"
 #include "cluster/nodes/faults.h"
 #include "cluster/nodes/fleet.h"
 #include "cluster/nodes/kubernetes/controller.h"
@@ -169,8 +168,8 @@ template <bool isCordoned> bool hasCordonState(const Snapshot& lab, const LabCom
 /// fault, or if the lab hides faults from the student.
 bool mayHaveReceiverFault(const Snapshot& lab, const LabCommand& command)
 {
-    const auto node = std::ranges::find(lab.nodes, command.node, &NodeView::name);
-    return lab.hasHiddenFaults || (node != lab.nodes.end() && !node->receiverFault.empty());
+    const auto* node = lab.node(command.node);
+    return lab.hasHiddenFaults || (node != nullptr && !node->receiverFault.empty());
 }
 
 constexpr int secondsPerHour = 3600, skewSecondsMax = 50 * 365 * 24 * secondsPerHour;

@@ -3,7 +3,6 @@
 #include "base/durations.h"
 #include "base/i18n.h"
 #include "base/ordinary_forms.h"
-#include "base/ranges.h"
 #include "cluster/nodes/fleet.h"
 #include "cluster/nodes/kinds.h"
 #include "exercise/move_rules.h"
@@ -58,16 +57,17 @@ bool isAllowedMove(const MoveRules& rules, const LabCommand& command)
 {
     const auto* fault = faultNamed(command.fault);
     const bool isZone = fault != nullptr && fault->target == FaultDefinition::Target::Zone;
-    return (rules.allowedMoves.empty() || containsValue(rules.allowedMoves, command.fault)) &&
-        !containsValue(rules.protectedNodes, command.node) && !containsValue(rules.protectedNodes, command.otherNode) &&
-        !containsValue(isZone ? rules.protectedZones : rules.protectedMachines, command.machineOrZone);
+    return (rules.allowedMoves.empty() || std::ranges::contains(rules.allowedMoves, command.fault)) &&
+        !std::ranges::contains(rules.protectedNodes, command.node) &&
+        !std::ranges::contains(rules.protectedNodes, command.otherNode) &&
+        !std::ranges::contains(isZone ? rules.protectedZones : rules.protectedMachines, command.machineOrZone);
 }
 
 bool isOffered(const FaultDefinition& fault, const Snapshot& lab, const LabCommand& command)
 {
     if (fault.target == FaultDefinition::Target::Node || fault.target == FaultDefinition::Target::Clock) {
-        const auto node = std::ranges::find(lab.nodes, command.node, &NodeView::name);
-        if (node == lab.nodes.end() || !fault.isPossibleIn(node->state) ||
+        const auto* node = lab.node(command.node);
+        if (node == nullptr || !fault.isPossibleIn(node->state) ||
             (fault.requiredNodeKind && fault.requiredNodeKind != node->kind))
             return false;
         const auto machine = std::ranges::find(lab.site.machines, node->machine, &MachineView::name);
@@ -92,7 +92,7 @@ Status validateFaultParameter(const FaultDefinition& fault, const LabCommand& co
     const double value = fault.parameter.isDuration ? seconds(command.duration) : command.number;
     if (fault.parameter.key.empty() || (value >= fault.parameter.min && value <= fault.parameter.max))
         return {};
-    return tl::unexpected(invalidParameterError(fault));
+    return std::unexpected(invalidParameterError(fault));
 }
 
 Status parseFaultParameter(const FaultDefinition& fault, std::string_view text, LabCommand& command)
@@ -100,12 +100,12 @@ Status parseFaultParameter(const FaultDefinition& fault, std::string_view text, 
     if (fault.parameter.isDuration) {
         const auto duration = parseAnyDuration(text);
         if (!duration)
-            return tl::unexpected(invalidParameterError(fault));
+            return std::unexpected(invalidParameterError(fault));
         command.duration = *duration;
     } else {
         const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), command.number);
         if (error != std::errc{} || end != text.data() + text.size())
-            return tl::unexpected(invalidParameterError(fault));
+            return std::unexpected(invalidParameterError(fault));
     }
     return validateFaultParameter(fault, command);
 }

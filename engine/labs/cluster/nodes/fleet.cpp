@@ -168,7 +168,7 @@ Status Fleet::start(const std::string& node, Actor by)
     HALAB_TRY(found);
     auto& slot = **found;
     if (slot.node && slot.state != NodeState::Stopping)
-        return tl::unexpected(fleet_detail::refusal(node, slot.state, "started"));
+        return std::unexpected(fleet_detail::refusal(node, slot.state, "started"));
     return restartWith(node, {.starts = true}, by);
 }
 
@@ -235,7 +235,7 @@ Status Fleet::launch(NodeSlot& slot, Actor by)
     slot.startArguments = slot.spec->arguments;
     auto made =
         fleet_detail::writeMissingFiles(slot.host->disk(), *slot.spec).and_then([&] { return createNode(slot); });
-    auto status = made ? Status{} : Status{tl::unexpected(made.error())};
+    auto status = made ? Status{} : Status{std::unexpected(made.error())};
     if (made) {
         slot.node = std::move(*made);
         slot.node->onQuit([this, node, by](const Status& why) { onNodeQuit(node, why, by); });
@@ -249,7 +249,7 @@ Status Fleet::launch(NodeSlot& slot, Actor by)
     setState(slot, NodeState::Failed, by);
     slot.error = redact::redactMessage(status.error().toString(), redact::findSecretsInFiles(slot.spec->files));
     record(slot, kind::nodeFailed, by, {{"error", slot.error}});
-    return tl::unexpected(
+    return std::unexpected(
         Error{.kind = status.error().kind, .message = node + " did not start: " + slot.error, .file = {}});
 }
 
@@ -282,7 +282,7 @@ Status Fleet::stop(const std::string& node, Actor by)
     HALAB_TRY(found);
     auto& slot = **found;
     if (!slot.node || slot.state == NodeState::Stopping || slot.state == NodeState::Paused)
-        return tl::unexpected(fleet_detail::refusal(node, slot.state, "stopped"));
+        return std::unexpected(fleet_detail::refusal(node, slot.state, "stopped"));
     slot.launchTimer.stop();
     setState(slot, NodeState::Stopping, by);
     const auto because = slot.host->trace().because(record(slot, kind::nodeStopping, by));
@@ -363,7 +363,7 @@ Status Fleet::kill(const std::string& node, Actor by)
     HALAB_TRY(found);
     auto& slot = **found;
     if (!slot.node)
-        return tl::unexpected(fleet_detail::refusal(node, slot.state, "killed"));
+        return std::unexpected(fleet_detail::refusal(node, slot.state, "killed"));
     crash(slot, by, {});
     return {};
 }
@@ -393,7 +393,7 @@ Status Fleet::pause(const std::string& node, Actor by)
     HALAB_TRY(found);
     auto& slot = **found;
     if (!slot.node || slot.state == NodeState::Paused)
-        return tl::unexpected(fleet_detail::refusal(node, slot.state, "paused"));
+        return std::unexpected(fleet_detail::refusal(node, slot.state, "paused"));
     slot.stateBeforePause = slot.state;
     m_world.pause(node);
     setState(slot, NodeState::Paused, by);
@@ -407,7 +407,7 @@ Status Fleet::resume(const std::string& node, Actor by)
     HALAB_TRY(found);
     auto& slot = **found;
     if (slot.state != NodeState::Paused)
-        return tl::unexpected(fleet_detail::refusal(node, slot.state, "resumed"));
+        return std::unexpected(fleet_detail::refusal(node, slot.state, "resumed"));
     setState(slot, slot.stateBeforePause, by);
     record(slot, kind::nodeResumed, by);
     m_world.resume(node);
@@ -420,7 +420,7 @@ Status Fleet::wipe(const std::string& node, Actor by)
     HALAB_TRY(found);
     auto& slot = **found;
     if (slot.node && slot.state != NodeState::Stopping)
-        return tl::unexpected(fleet_detail::refusal(node, slot.state, "wiped; stop it first"));
+        return std::unexpected(fleet_detail::refusal(node, slot.state, "wiped; stop it first"));
     if (const auto* other = findRunningDiskSharer(slot))
         return fail(ErrorKind::InvalidInput,
             node + " shares its disk with " + other->spec->name + ", which is running; stop it first");
@@ -440,7 +440,7 @@ Status Fleet::reload(const std::string& node, Actor /*by*/)
     HALAB_TRY(found);
     auto& slot = **found;
     if (!slot.node || slot.state == NodeState::Stopping || slot.state == NodeState::Paused)
-        return tl::unexpected(fleet_detail::refusal(node, slot.state, "reloaded"));
+        return std::unexpected(fleet_detail::refusal(node, slot.state, "reloaded"));
     (void)slot.node->reload();
     return {};
 }

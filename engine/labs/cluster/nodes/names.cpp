@@ -13,7 +13,7 @@ namespace halab::lab {
 
 namespace {
 
-tl::unexpected<Error> invalidAliasError(const std::string& name)
+std::unexpected<Error> invalidAliasError(const std::string& name)
 {
     return fail(ErrorKind::InvalidInput,
         "“" + name +

@@ -22,15 +22,6 @@ std::string hostOfUrl(const std::string& url)
     return parsed ? parsed->host : url;
 }
 
-model::Labels labelsFromJson(const json::Value& map)
-{
-    std::vector<model::Labels::Pair> pairs;
-    if (const auto* members = map.object())
-        for (const auto& [name, value] : *members)
-            pairs.emplace_back(name, value.text());
-    return model::Labels::from(std::move(pairs));
-}
-
 void recordAlertEvent(Host& host, std::string_view kind, const model::Labels& labels)
 {
     host.trace().record(kind,
@@ -107,7 +98,7 @@ void PrometheusWatch::recordAlertChanges(Host& host, const json::Value& alerts, 
 {
     std::map<std::string, AlertState> current;
     for (std::size_t i = 0; i < alerts.size(); ++i) {
-        auto labels = labelsFromJson(alerts.at(i)["labels"]);
+        auto labels = model::labelsFromJson(alerts.at(i)["labels"]);
         const auto name = labels.toString();
         const auto state = alerts.at(i)["state"].text();
         const auto before = previous.alerts.find(name);

@@ -2,8 +2,9 @@
 
 #include "alertmanager/config/matcher_parser.h"
 #include "base/i18n.h"
-#include "base/ranges.h"
 #include "base/text.h"
+
+#include <algorithm>
 
 namespace halab::lab {
 
@@ -15,11 +16,11 @@ void collectRouteTexts(const deploy::DeployedRoute& route, const std::vector<std
 {
     for (const model::Matcher& matcher : route.writtenMatchers())
         path.push_back(matcher.name() + std::string(model::matcherOperator(matcher.type())) + matcher.value());
-    if (!route.inheritsReceiver && containsValue(receivers, route.receiver.value)) {
+    if (!route.inheritsReceiver && std::ranges::contains(receivers, route.receiver.value)) {
         const std::string text = !path.empty() ? joined(path)
             : route.continues                  ? I18n::tr("all alerts")
                                                : I18n::tr("everything else");
-        if (!containsValue(out, text))
+        if (!std::ranges::contains(out, text))
             out.push_back(text);
     }
     for (const deploy::DeployedRoute& child : route.routes)

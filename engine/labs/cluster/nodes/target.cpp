@@ -7,6 +7,7 @@
 #include "host/vocabulary.h"
 
 #include <cmath>
+#include <limits>
 #include <map>
 #include <utility>
 
@@ -30,10 +31,13 @@ public:
     {
         const auto address = http::parseListenAddress(m_host, m_options.listenAddress);
         HALAB_TRY(address);
+        // One target may stand in for thousands of hosts, and each server keeps a connection to each of them.
+        const http::Limits limits{.connectionsMax = std::numeric_limits<std::size_t>::max()};
         auto server = http::Server::listen(
-            m_host, *address, [this](const http::Request& request, const http::Responder& responder) {
-                handleRequest(request, responder);
-            });
+            m_host, *address,
+            [this](
+                const http::Request& request, const http::Responder& responder) { handleRequest(request, responder); },
+            limits);
         HALAB_TRY(server);
         m_server = std::move(*server);
         m_metrics.gauge("process_start_time_seconds", "Start time of the process since unix epoch in seconds.")

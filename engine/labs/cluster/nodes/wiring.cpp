@@ -10,6 +10,7 @@
 #include "cluster/nodes/services.h"
 #include "host/vocabulary.h"
 #include "settings/prometheus_setup.h"
+#include "tracking/event_fields.h"
 
 #include <algorithm>
 #include <fnmatch.h>
@@ -235,7 +236,7 @@ void Traffic::add(const Event& event)
         layer = LinkLayer::Notification;
     else if (k != kind::scrapeOk && k != kind::scrapeFailed)
         return;
-    auto& seconds = m_links[{event.node, event.fieldText("to"), layer}];
+    auto& seconds = m_links[{event.node, field::to(event), layer}];
     const auto second = unixNanoseconds(event.at) / 1'000'000'000;
     const auto slot = static_cast<std::size_t>(second % slots);
     if (seconds.second[slot] != second) {

@@ -4,6 +4,7 @@
 #include "base/text.h"
 #include "explain/diagnoses/attempts.h"
 #include "explain/formatting.h"
+#include "tracking/group_key.h"
 
 #include <algorithm>
 #include <set>
@@ -26,7 +27,7 @@ std::string formatOtherCandidateGroups(const GroupHistory& history)
     std::size_t shown = 0;
     for (const auto& group : others)
         if (++shown <= shownMax)
-            out += (out.empty() ? "" : ", ") + parseGroupKey(group).labels;
+            out += (out.empty() ? "" : ", ") + tracking::parseGroupKey(group).labels;
     return others.size() > shownMax ? out + ", …" : out;
 }
 

@@ -10,8 +10,8 @@
 #include "explain/diagnoses/diagnoses.h"
 #include "explain/diagnoses/peer_wait.h"
 #include "explain/formatting.h"
-#include "explain/notification_kind.h"
 #include "host/vocabulary.h"
+#include "tracking/notification_kind.h"
 
 #include <algorithm>
 #include <cassert>
@@ -179,13 +179,13 @@ Diagnosis checkReminder(const RepeatedNotification& repeat)
     // same content, the notification must be a reminder.
     const bool isRepeated = current.logCheckedAt && current.reason.empty() && knewPrevious &&
         current.isAllResolved == false && !current.alerts.empty() && current.alerts == repeat.previous.alerts;
-    const NotificationKind classified = classify({.repeatsPrevious = true,
+    const tracking::NotificationKind classified = tracking::classify({.repeatsPrevious = true,
         .senderSaysReminder = current.reason == reason::repeatInterval || isRepeated,
         .senderKnewPrevious = knewPrevious,
         .sincePrevious = gap,
         .sinceSameSender = sinceSameSender(repeat),
         .repeatInterval = interval});
-    if (classified == NotificationKind::Reminder) {
+    if (classified == tracking::NotificationKind::Reminder) {
         return expectedDiagnosis(repeat,
             formatText(I18n::tr("is a reminder: the alerts were still firing after repeat_interval%1."),
                 {(interval ? ", " + formatDuration(*interval) : std::string())}));

@@ -5,6 +5,7 @@
 #include "explain/diagnoses/diagnoses.h"
 #include "explain/formatting.h"
 #include "explain/shared_advice.h"
+#include "tracking/group_key.h"
 
 #include <algorithm>
 
@@ -123,10 +124,10 @@ Diagnosis checkRegrouped(const RepeatedNotification& repeat)
 
 Diagnosis checkLabelsDiffer(const RepeatedNotification& repeat)
 {
-    const auto currentGroup = parseGroupKey(repeat.history.target.group);
+    const auto currentGroup = tracking::parseGroupKey(repeat.history.target.group);
     if (&repeat.history == &repeat.previousHistory)
         return ruledOut(formatText(I18n::tr("Not two alerts: both notifications are about %1"), {currentGroup.labels}));
-    const auto previousGroup = parseGroupKey(repeat.previousHistory.target.group);
+    const auto previousGroup = tracking::parseGroupKey(repeat.previousHistory.target.group);
     if (currentGroup.route != previousGroup.route || shareAnAlert(repeat.previous, repeat.current))
         return ruledOut();
     const auto lacksFingerprints = [](const SentNotification& notification) {
@@ -154,7 +155,7 @@ Diagnosis checkAlertCopies(const ReceivedAlertIndex& receivedAlerts, const std::
         for (const AlertRef& alert : notification->alerts)
             if (notification->flush != nullptr && alert.isFiring)
                 flushedAlerts.emplace_back(notification->flush, alert);
-    const auto labelsOf = [](const HistoryEvent* update) { return parseGroupKey(":" + update->text); };
+    const auto labelsOf = [](const HistoryEvent* update) { return tracking::parseGroupKey(":" + update->text); };
     std::map<std::string, const HistoryEvent*> firstUpdates; // By alert name, job and instance.
     for (const auto& [flush, alert] : flushedAlerts) {
         const auto received = receivedAlerts.updatesBefore(*flush, alert);
@@ -185,10 +186,10 @@ Diagnosis checkAlertCopies(const ReceivedAlertIndex& receivedAlerts, const std::
 
 Diagnosis checkTwoRoutes(const RepeatedNotification& repeat)
 {
-    const auto currentRoute = routeOfGroup(repeat.history.target.group);
+    const auto currentRoute = tracking::routeOfGroup(repeat.history.target.group);
     if (&repeat.history == &repeat.previousHistory)
         return ruledOut(formatText(I18n::tr("Both came through the same route, %1"), {currentRoute}));
-    const auto previousRoute = routeOfGroup(repeat.previousHistory.target.group);
+    const auto previousRoute = tracking::routeOfGroup(repeat.previousHistory.target.group);
     if (currentRoute == previousRoute ||
         (!hasBothGroups(repeat, repeat.previous) && !hasBothGroups(repeat, repeat.current)))
         return ruledOut();

@@ -7,6 +7,7 @@
 #include "explain/formatting.h"
 #include "explain/send_error.h"
 #include "model/matcher.h"
+#include "tracking/group_key.h"
 
 #include <algorithm>
 #include <array>
@@ -77,7 +78,7 @@ Diagnosis checkMuted(const UnnotifiedGroup& group)
 model::Labels knownLabels(const GroupHistory& history)
 {
     model::LabelsBuilder labels;
-    for (const auto& [name, value] : parseGroupKey(history.target.group).values)
+    for (const auto& [name, value] : tracking::parseGroupKey(history.target.group).values)
         labels.set(name, value);
     for (const auto* event : history.events)
         if (event->alerts.size() == 1)

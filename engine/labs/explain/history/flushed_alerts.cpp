@@ -1,6 +1,8 @@
 #include "explain/history/flushed_alerts.h"
 
 #include "explain/history/group_history.h"
+#include "tracking/event_fields.h"
+#include "tracking/group_key.h"
 
 #include <algorithm>
 #include <utility>
@@ -14,7 +16,7 @@ namespace {
 /// resolved alerts, and are kept otherwise. Returns an empty list if the result contradicts the flush's alert counts.
 std::vector<AlertRef> applyFlushStates(std::vector<AlertRef> alerts, const Event& flush)
 {
-    const auto firing = flush.fieldInteger("firing"), resolved = flush.fieldInteger("resolved");
+    const auto firing = field::firing(flush), resolved = field::resolved(flush);
     if (std::ssize(alerts) != firing + resolved)
         return {};
     if (firing == 0 || resolved == 0)
@@ -30,21 +32,21 @@ std::vector<AlertRef> applyFlushStates(std::vector<AlertRef> alerts, const Event
 
 AlertRef FlushedAlertTracker::onAlertReceived(const Event& event)
 {
-    const auto fingerprint = event.fieldText("fingerprint");
+    const auto fingerprint = field::fingerprint(event);
     auto& alert = m_alerts[fingerprint];
     if (alert.labels.empty())
-        alert.labels = parseGroupKey(":" + event.fieldText("labels")).values;
-    alert.ref = {.name = event.fieldText("alertname"),
+        alert.labels = tracking::parseGroupKey(":" + field::labels(event)).values;
+    alert.ref = {.name = field::alertName(event),
         .fingerprint = fingerprint.substr(0, 7),
-        .isFiring = event.fieldText("status") != "resolved"};
+        .isFiring = !field::isResolved(event)};
     alert.lastReceivedEvent = event.id;
     return alert.ref;
 }
 
 std::vector<AlertRef> FlushedAlertTracker::onGroupFlush(const Event& event)
 {
-    const auto group = event.fieldText("group");
-    const auto labels = parseGroupKey(group).values;
+    const auto group = field::group(event);
+    const auto labels = tracking::parseGroupKey(group).values;
     auto& last = m_flushes[group];
     // A group drops an alert that it has flushed as resolved, unless that flush failed or a reload followed.
     std::vector<AlertRef> matching, retained;
@@ -56,7 +58,7 @@ std::vector<AlertRef> FlushedAlertTracker::onGroupFlush(const Event& event)
         if (alert.lastReceivedEvent > last.event || std::ranges::binary_search(last.alerts, firing))
             retained.push_back(alert.ref);
     }
-    const bool containsAllMatching = std::ssize(matching) == event.fieldInteger("alerts");
+    const bool containsAllMatching = std::ssize(matching) == field::alerts(event);
     last = {.event = event.id, .alerts = applyFlushStates(std::move(containsAllMatching ? matching : retained), event)};
     return last.alerts;
 }

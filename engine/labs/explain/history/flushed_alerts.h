@@ -1,7 +1,7 @@
 #pragma once
 
-// Infers which alerts a flush contained, because the group.flush trace event only has counts. An alert is assumed to
-// belong to a group if it has all the group's labels.
+// Infers which alerts a flush contained. The group.flush event lists at most 20 of them, and none in early recordings.
+// An alert is assumed to belong to a group if it has all the group's labels.
 
 #include "explain/history/cluster_history.h"
 #include "host/trace.h"

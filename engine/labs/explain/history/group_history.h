@@ -3,6 +3,7 @@
 // Reconstructs the notifications that each receiver integration got for each group, across all Alertmanagers.
 
 #include "explain/history/cluster_history.h"
+#include "tracking/group_key.h"
 
 #include <optional>
 #include <string>
@@ -81,17 +82,8 @@ struct NotificationRef {
 /// Returns the notifications of all `histories` in order of arrival.
 std::vector<NotificationRef> mergeNotifications(const std::vector<const GroupHistory*>& histories);
 
-/// The parts of a group key such as {}/{severity="page"}:{job="app"}.
-struct ParsedGroupKey {
-    std::string route; ///< The part of the group key that identifies the route, such as {}/{severity="page"}.
-    std::string labels; ///< The part of the group key that holds the group's labels, such as {job="app"}.
-    std::map<std::string, std::string> values; ///< The group's labels, by name.
-};
-ParsedGroupKey parseGroupKey(const std::string& key);
-/// Returns the route part of a group key.
-std::string routeOfGroup(const std::string& key);
 /// Returns the names of the labels that only one group has, or whose values differ.
-std::vector<std::string> differingLabels(const ParsedGroupKey& first, const ParsedGroupKey& second);
+std::vector<std::string> differingLabels(const tracking::ParsedGroupKey& first, const tracking::ParsedGroupKey& second);
 /// Returns true if the label name suggests that it distinguishes Prometheus replicas. The name must contain "replica"
 /// or "prometheus", or be "monitor". Alerts should not have such a label.
 bool isReplicaLabel(const std::string& label);

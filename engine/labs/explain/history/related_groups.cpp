@@ -1,6 +1,7 @@
 #include "explain/history/related_groups.h"
 
 #include "explain/logs/log_events.h"
+#include "tracking/group_key.h"
 
 #include <algorithm>
 #include <chrono>
@@ -24,7 +25,7 @@ template <class Key> bool shareAlertBy(const SentNotification& first, const Sent
 }
 
 /// Returns true if the groups have different values for a label, so that no alert can be in both.
-bool haveConflictingLabels(const ParsedGroupKey& first, const ParsedGroupKey& second)
+bool haveConflictingLabels(const tracking::ParsedGroupKey& first, const tracking::ParsedGroupKey& second)
 {
     return std::ranges::any_of(first.values, [&](const auto& label) {
         const auto found = second.values.find(label.first);
@@ -40,7 +41,7 @@ RelatedGroups::RelatedGroups(const std::vector<GroupHistory>& histories)
     std::map<std::string, std::vector<const GroupHistory*>> receivers;
     for (const auto& history : histories) {
         m_parents.push_back(m_keys.size());
-        m_keys.push_back(parseGroupKey(history.target.group));
+        m_keys.push_back(tracking::parseGroupKey(history.target.group));
         receivers[history.target.receiver].push_back(&history);
     }
     for (const auto& [receiver, receiverHistories] : receivers)

@@ -4,6 +4,7 @@
 // integrations as independent, but the recipient sees their notifications as duplicates.
 
 #include "explain/history/group_history.h"
+#include "tracking/group_key.h"
 
 #include <cstddef>
 #include <map>
@@ -40,7 +41,8 @@ private:
     std::size_t findRoot(std::size_t history) const;
 
     const std::vector<GroupHistory>& m_histories;
-    std::vector<ParsedGroupKey> m_keys; ///< The parsed group key of each entry of m_histories, at the same index.
+    std::vector<tracking::ParsedGroupKey>
+        m_keys; ///< The parsed group key of each entry of m_histories, at the same index.
     /// A union-find forest that joins related alert groups. Element i is the index of the parent of m_histories[i]. A
     /// parent has a lower index than its child, and a root is its own parent.
     std::vector<std::size_t> m_parents;

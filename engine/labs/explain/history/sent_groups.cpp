@@ -72,7 +72,7 @@ private:
     /// Chooses among nearly simultaneous flushes. Searches up to one second back from `last` for a pending flush whose
     /// alerts have changed. Returns that flush, or `*last` if there is none.
     template <class Iterator, class IsOpen>
-    const HistoryEvent* preferChanged(Iterator last, Iterator end, IsOpen isPending) const
+    const HistoryEvent* preferChanged(const Iterator& last, const Iterator& end, IsOpen isPending) const
     {
         static constexpr Duration window = std::chrono::seconds{1};
         for (auto flush = last; flush != end && (*last)->at - (*flush)->at < window; ++flush)

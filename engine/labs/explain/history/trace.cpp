@@ -1,10 +1,10 @@
 #include "explain/history/trace.h"
 
-#include "explain/delivery_tracker.h"
-#include "explain/evidence.h"
 #include "explain/history/flushed_alerts.h"
 #include "host/reason_texts.h"
 #include "host/vocabulary.h"
+#include "tracking/alerting_model.h"
+#include "tracking/event_fields.h"
 
 #include <algorithm>
 #include <array>
@@ -20,14 +20,14 @@ namespace {
 
 /// Returns true if the event was derived from a real program's output. Such an event has only the details that were
 /// logged.
-bool isFromLog(const Event& event) { return event.field(sourceField) != nullptr; }
+bool isFromLog(const Event& event) { return field::source.isIn(event); }
 
 /// Returns whether the event's count of firing alerts is 0, or std::nullopt if the event has no such count.
 std::optional<bool> hasNoFiringAlerts(const Event& event)
 {
-    if (event.field("firing") == nullptr)
+    if (!field::firing.isIn(event))
         return std::nullopt;
-    return event.fieldInteger("firing") == 0;
+    return field::firing(event) == 0;
 }
 
 /// Matches gossiped notification log entries to the notifications that created them, for one alert group and receiver.
@@ -44,10 +44,10 @@ public:
     /// nflog.merged event. Returns nullptr if the notification was sent before the event trace began.
     const Event* matchMerged(const Event& event)
     {
-        const auto peer = m_latestIndexByMember.find(event.fieldText("from"));
+        const auto peer = m_latestIndexByMember.find(field::from(event));
         for (auto i = peer == m_latestIndexByMember.end() ? m_sentEvents.size() : peer->second + 1; i-- > 0;) {
             const auto& sent = *m_sentEvents[i];
-            if (sent.field("firing") != nullptr && sent.fieldInteger("firing") != event.fieldInteger("firing"))
+            if (field::firing.isIn(sent) && field::firing(sent) != field::firing(event))
                 continue;
             m_latestIndexByMember[event.node] = i;
             return &sent;
@@ -84,7 +84,7 @@ private:
     void onLinkChanged(const Event& event)
     {
         constexpr std::size_t lostPacketsMin = 3; // fewer may still be in flight
-        const Link link{event.fieldText("from"), event.fieldText("to")};
+        const Link link{field::from(event), field::to(event)};
         if (event.fieldText("blocked") == "UDP" && !event.fieldBool("cut"))
             m_blocks.push_back(&event);
         if (const auto& lost = m_unreceived[link]; m_changedLinks.insert(link).second && lost.size() >= lostPacketsMin)
@@ -96,9 +96,9 @@ private:
         if (event.fieldText("transport") != "udp")
             return;
         if (event.kind == kind::gossipReceive)
-            m_unreceived.erase({event.fieldText("from"), event.node});
+            m_unreceived.erase({field::from(event), event.node});
         else if (event.fieldText("message") == "nflog")
-            m_unreceived[{event.node, event.fieldText("to")}].push_back(&event);
+            m_unreceived[{event.node, field::to(event)}].push_back(&event);
     }
 
     std::vector<const Event*> m_blocks;
@@ -167,7 +167,7 @@ private:
 
     /// An attempt to notify a receiver, paired with the history event that describes the notification's content.
     struct TrackedAttempt {
-        AttemptPtr attempt;
+        tracking::AttemptPtr attempt;
         HistoryEvent historyEvent;
         bool isAbandoned = false; ///< True if the sending Alertmanager was killed during the attempt.
     };
@@ -184,9 +184,8 @@ private:
         HistoryEvent historyEvent;
         historyEvent.at = event.at;
         historyEvent.member = event.node;
-        historyEvent.target = {.group = event.fieldText("group"),
-            .receiver = event.fieldText("receiver"),
-            .integration = event.fieldText("integration")};
+        historyEvent.target = {
+            .group = field::group(event), .receiver = field::receiver(event), .integration = field::integration(event)};
         historyEvent.source.message = event.kind;
         historyEvent.source.traceEventId = event.id;
         return historyEvent;
@@ -194,7 +193,7 @@ private:
 
     static std::string serverAlertKey(const std::string& server, const Event& alert)
     {
-        return server + "\n" + alert.fieldText("alertname") + "\n" + alert.fieldText("instance");
+        return server + "\n" + field::alertName(alert) + "\n" + field::instance(alert);
     }
 
     /// Returns the history event for a notification that reached the receiver but was not confirmed to the sender. The
@@ -205,7 +204,7 @@ private:
         const auto& outcome = tracked.attempt->outcome;
         if (outcome || tracked.isAbandoned) {
             historyEvent.kind = HistoryEventKind::Unconfirmed;
-            historyEvent.text = outcome ? outcome->fieldText("error") : std::string();
+            historyEvent.text = outcome ? field::error(*outcome) : std::string();
             return historyEvent;
         }
         historyEvent.kind = HistoryEventKind::Sent;
@@ -231,8 +230,8 @@ private:
         for (const auto* block : m_udpBlocks.blocks()) {
             auto historyEvent = makeHistoryEvent(*block);
             historyEvent.kind = HistoryEventKind::UdpBlocked;
-            historyEvent.member = block->kind == kind::linkChanged ? block->fieldText("from") : block->node;
-            historyEvent.peer = block->fieldText("to");
+            historyEvent.member = block->kind == kind::linkChanged ? field::from(*block) : block->node;
+            historyEvent.peer = field::to(*block);
             if (m_alertmanagers.contains(historyEvent.member) && m_alertmanagers.contains(historyEvent.peer))
                 m_clusterHistory.events.push_back(std::move(historyEvent));
         }
@@ -258,13 +257,13 @@ private:
     /// notification.
     void fillAttemptDetails(const Event& event, HistoryEvent& historyEvent)
     {
-        historyEvent.number = static_cast<int>(event.fieldInteger("attempt", 1));
-        historyEvent.peer = event.fieldText("to");
+        historyEvent.number = static_cast<int>(field::attempt.valueOr(event, 1));
+        historyEvent.peer = field::to(event);
         historyEvent.isAllResolved = hasNoFiringAlerts(event);
         historyEvent.alerts = m_lastFlushedAlerts[{event.node, historyEvent.target.group}];
-        if (event.fieldInteger("resolved") == 0)
+        if (field::resolved(event) == 0)
             std::erase_if(historyEvent.alerts, [](const AlertRef& alert) { return !alert.isFiring; });
-        if (std::ssize(historyEvent.alerts) != event.fieldInteger("firing") + event.fieldInteger("resolved"))
+        if (std::ssize(historyEvent.alerts) != field::firing(event) + field::resolved(event))
             historyEvent.alerts.clear();
         if (const auto checkTime = m_logCheckTimes.find({event.node, historyEvent.target});
             checkTime != m_logCheckTimes.end())
@@ -319,9 +318,9 @@ private:
     bool onLinkChanged(const Event& event, HistoryEvent& /*historyEvent*/)
     {
         m_clusterHistory.links.push_back({.at = event.at,
-            .from = event.fieldText("from"),
-            .to = event.fieldText("to"),
-            .isHealthy = event.fieldText("state") == "healthy",
+            .from = field::from(event),
+            .to = field::to(event),
+            .isHealthy = field::state(event) == "healthy",
             .isCut = event.fieldBool("cut")});
         return false;
     }
@@ -359,9 +358,9 @@ private:
     bool onAlertReceived(const Event& event, HistoryEvent& historyEvent)
     {
         historyEvent.kind = HistoryEventKind::AlertReceived;
-        historyEvent.text = event.fieldText("labels");
+        historyEvent.text = field::labels(event);
         historyEvent.alerts = {m_alerts[event.node].onAlertReceived(event)};
-        if (const auto from = event.fieldText("from"); m_alertSenders.contains(from))
+        if (const auto from = field::from(event); m_alertSenders.contains(from))
             historyEvent.peer = from;
         auto& firing = m_firingPeriods[serverAlertKey(historyEvent.peer, event)];
         historyEvent.startedAt = firing.since;
@@ -375,31 +374,29 @@ private:
     bool onGroupFlush(const Event& event, HistoryEvent& historyEvent)
     {
         historyEvent.kind = HistoryEventKind::Flushed;
-        historyEvent.number = static_cast<int>(event.fieldInteger("alerts"));
+        historyEvent.number = static_cast<int>(field::alerts(event));
         historyEvent.alerts = m_alerts[event.node].onGroupFlush(event);
         historyEvent.isAllResolved = hasNoFiringAlerts(event);
         m_lastFlushedAlerts[{event.node, historyEvent.target.group}] = historyEvent.alerts;
-        if (event.field("position") != nullptr)
-            historyEvent.position = static_cast<int>(event.fieldInteger("position"));
+        if (field::position.isIn(event))
+            historyEvent.position = static_cast<int>(field::position(event));
         return true;
     }
 
     bool onPeerWait(const Event& event, HistoryEvent& historyEvent)
     {
         historyEvent.kind = HistoryEventKind::PeerWaitStarted;
-        historyEvent.duration =
-            std::chrono::duration_cast<Duration>(std::chrono::duration<double>(event.fieldNumber("wait")));
-        historyEvent.position = static_cast<int>(event.fieldInteger("position"));
+        historyEvent.duration = field::wait(event);
+        historyEvent.position = static_cast<int>(field::position(event));
         return true;
     }
 
     bool onDecision(const Event& event, HistoryEvent& historyEvent)
     {
-        const auto outcome = event.fieldText("outcome");
-        historyEvent.kind = outcome == "failed" ? HistoryEventKind::GaveUp : HistoryEventKind::Skipped;
-        historyEvent.text = outcome == "failed" ? event.fieldText("error") : reasonAsCause(event.reason);
-        historyEvent.number = static_cast<int>(event.fieldInteger("attempts", isFromLog(event) ? 1 : 0));
-        return outcome != "sent";
+        historyEvent.kind = field::hasFailed(event) ? HistoryEventKind::GaveUp : HistoryEventKind::Skipped;
+        historyEvent.text = field::hasFailed(event) ? field::error(event) : reasonAsCause(event.reason);
+        historyEvent.number = static_cast<int>(field::attempts.valueOr(event, isFromLog(event) ? 1 : 0));
+        return !field::wasSent(event);
     }
 
     bool onNotificationSend(const Event& event, HistoryEvent& historyEvent)
@@ -419,11 +416,10 @@ private:
     {
         const auto matchesArrival = [&](const TrackedAttempt& tracked) {
             const auto& attemptEvent = tracked.historyEvent;
-            if (m_currentAttempt && m_currentAttempt->begin.fieldText("status") == event.fieldText("status"))
+            if (m_currentAttempt && field::status(m_currentAttempt->begin) == field::status(event))
                 return tracked.attempt == m_currentAttempt;
             return !attemptEvent.arrivedAt && attemptEvent.peer == event.node &&
-                attemptEvent.member == event.fieldText("from") &&
-                attemptEvent.target.group == historyEvent.target.group &&
+                attemptEvent.member == field::from(event) && attemptEvent.target.group == historyEvent.target.group &&
                 attemptEvent.isAllResolved == hasNoFiringAlerts(event);
         };
         if (const auto found = std::find_if(m_attempts.rbegin(), m_attempts.rend(), matchesArrival);
@@ -436,7 +432,7 @@ private:
     {
         historyEvent.kind = HistoryEventKind::Sent;
         historyEvent.text = event.reason;
-        historyEvent.isEntryAhead = event.fieldBool("entry_ahead");
+        historyEvent.isEntryAhead = field::isEntryAhead(event);
         fillAttemptDetails(event, historyEvent);
         fillAttemptTimes(historyEvent);
         m_entryMatchers[historyEvent.target].addSent(event);
@@ -446,8 +442,8 @@ private:
     bool onNotificationFailed(const Event& event, HistoryEvent& historyEvent)
     {
         historyEvent.kind = HistoryEventKind::AttemptFailed;
-        historyEvent.number = static_cast<int>(event.fieldInteger("attempt", 1));
-        historyEvent.text = event.fieldText("error");
+        historyEvent.number = static_cast<int>(field::attempt.valueOr(event, 1));
+        historyEvent.text = field::error(event);
         fillAttemptTimes(historyEvent);
         return true;
     }
@@ -486,9 +482,9 @@ private:
     /// The alerts in each group's latest flush, keyed by Alertmanager and group.
     std::map<std::pair<std::string, std::string>, std::vector<AlertRef>> m_lastFlushedAlerts;
     UdpBlockFinder m_udpBlocks;
-    DeliveryTracker m_deliveries;
+    tracking::DeliveryTracker m_deliveries;
     /// The notification send attempt to which the current trace event belongs, or nullptr.
-    AttemptPtr m_currentAttempt;
+    tracking::AttemptPtr m_currentAttempt;
     std::vector<TrackedAttempt> m_attempts;
     /// When each sender last checked its notification log before notifying, per alert group and receiver. This is the
     /// start of the first send attempt of its latest notification.
@@ -560,16 +556,16 @@ std::optional<NotificationCause> findNotificationCause(std::span<const Event> ev
 
 DiagnosisReport explainTrace(std::span<const Event> events)
 {
-    NotificationClassifier classifier;
-    std::map<EventId, ClassifiedNotification> classified;
+    tracking::AlertingModel alerting;
+    std::map<EventId, tracking::ClassifiedNotification> classified;
     for (const auto& event : events)
-        if (auto notification = classifier.onEvent(event);
-            notification && notification->kind != NotificationKind::Failed)
-            classified[notification->event] = std::move(*notification);
-    std::multimap<std::tuple<Time, std::string, std::string>, NotificationKind> kinds; // by time, sender and group
-    for (const auto& event : events)
-        if (const auto entry = classified.find(event.id); entry != classified.end())
-            kinds.emplace(std::tuple(event.at, entry->second.sender, event.fieldText("group")), entry->second.kind);
+        if (const auto* notification = alerting.add(event).notification;
+            notification && notification->kind != tracking::NotificationKind::Failed)
+            classified[notification->event] = *notification;
+    std::multimap<std::tuple<Time, std::string, std::string>, tracking::NotificationKind>
+        kinds; // by time, sender and group
+    for (const auto& [id, notification] : classified)
+        kinds.emplace(std::tuple(notification.at, notification.sender, notification.group), notification.kind);
     auto out = explain(readTrace(events));
     for (auto& story : out.stories) {
         for (auto& notification : story.notifications) {
@@ -580,7 +576,7 @@ DiagnosisReport explainTrace(std::span<const Event> events)
         // If two notifications arrived at the same instant, the story may list the duplicate first.
         for (std::size_t i = 1; i < story.notifications.size(); ++i)
             if (auto &before = story.notifications[i - 1], &next = story.notifications[i];
-                before.at == next.at && before.kind == NotificationKind::Duplicate)
+                before.at == next.at && before.kind == tracking::NotificationKind::Duplicate)
                 std::swap(before.kind, next.kind);
     }
     return out;

@@ -51,7 +51,7 @@ std::optional<CsvReader> CsvReader::open(
     static constexpr int probedRowsMax = 20;
     CsvReader out;
     out.m_text = text;
-    out.m_offset = std::min(text.find_first_not_of("\xef\xbb\xbf\r\n"), text.size());
+    out.m_offset = std::min(text.find_first_not_of("\r\n"), text.size());
     const auto lineAt = [&](std::size_t at) { return text.substr(at, text.substr(at).find_first_of("\r\n")); };
     if (const auto first = lineAt(out.m_offset); first.starts_with("sep=")) // for Excel
         out.m_offset += first.size();

@@ -125,6 +125,7 @@ Time parseEntryTime(const json::Value& value)
 std::vector<double> readAlertHashes(const json::Value& values)
 {
     std::vector<double> out;
+    out.reserve(values.size());
     for (std::size_t i = 0; i < values.size(); ++i)
         out.push_back(values.at(i).numberOr(0));
     return out;

@@ -1,7 +1,6 @@
 #include "explain/logs/file_names.h"
 
 #include "base/ascii.h"
-#include "base/ranges.h"
 #include "base/text.h"
 
 #include <algorithm>
@@ -29,8 +28,8 @@ std::string_view stripKnownExtensions(std::string_view name)
             return name;
         const auto extension = name.substr(dot + 1);
         const bool isDated = extension.starts_with("log-") && isRotationSuffix(extension.substr(4));
-        if (!isRotationSuffix(extension) && !isDated && !containsValue(formatExtensions, extension) &&
-            !containsValue(compressionExtensions, extension))
+        if (!isRotationSuffix(extension) && !isDated && !std::ranges::contains(formatExtensions, extension) &&
+            !std::ranges::contains(compressionExtensions, extension))
             return name;
         name = name.substr(0, dot);
     }
@@ -41,7 +40,7 @@ std::string_view stripRotationSuffixes(std::string_view name)
 {
     for (auto dot = name.rfind('.'); dot != std::string_view::npos && dot > 0; dot = name.rfind('.')) {
         const auto extension = name.substr(dot + 1);
-        if (!containsValue(compressionExtensions, extension) && !isRotationSuffix(extension))
+        if (!std::ranges::contains(compressionExtensions, extension) && !isRotationSuffix(extension))
             break;
         name = name.substr(0, dot);
     }

@@ -107,7 +107,7 @@ public:
     Result<PackedLogs> finish()
     {
         if (m_clusterHistory.files.empty() && !m_clusterHistory.unreadFiles.empty())
-            return tl::unexpected(m_clusterHistory.unreadFiles.front());
+            return std::unexpected(m_clusterHistory.unreadFiles.front());
         if (m_clusterHistory.files.empty())
             return fail(ErrorKind::NotFound, "no Alertmanager logs or snapshots (nflog, silences) found here");
         if (m_loggedRange.since <= m_loggedRange.until && !m_hasLineInRange)
@@ -126,9 +126,10 @@ public:
     }
 
 private:
-    static tl::unexpected<Error> fileError(const InputPath& file, std::string message)
+    static std::unexpected<Error> fileError(const InputPath& file, std::string message)
     {
-        return tl::unexpected(Error{.kind = ErrorKind::InvalidInput, .message = std::move(message), .file = file.path});
+        return std::unexpected(
+            Error{.kind = ErrorKind::InvalidInput, .message = std::move(message), .file = file.path});
     }
 
     /// Returns an error if the user named `file`. Otherwise records that it was not read.
@@ -136,7 +137,7 @@ private:
     {
         if (file.isExplicit)
             return fileError(file, std::move(reason));
-        m_clusterHistory.unreadFiles.push_back(fileError(file, std::move(reason)).value());
+        m_clusterHistory.unreadFiles.push_back(fileError(file, std::move(reason)).error());
         return {};
     }
 
@@ -290,7 +291,7 @@ Result<PackedLogs> readPackedLogs(
 Result<ClusterHistory> readFiles(
     const Disk& disk, const std::vector<std::string>& paths, const LogReadLimits& limits, const LogTimeRange& range)
 {
-    return readPackedLogs(disk, paths, limits, range).map(&PackedLogs::unpackAll);
+    return readPackedLogs(disk, paths, limits, range).transform(&PackedLogs::unpackAll);
 }
 
 } // namespace halab::explain

@@ -339,14 +339,7 @@ void splitCombinedFailures(std::vector<HistoryEvent>& events)
         events, events.begin() + static_cast<std::ptrdiff_t>(originalCount), {}, &HistoryEvent::at);
 }
 
-model::Labels alertLabels(const LogLine& line)
-{
-    std::vector<model::Labels::Pair> pairs;
-    if (const auto* members = line.jsonValue("alert")["labels"].object())
-        for (const auto& [name, value] : *members)
-            pairs.emplace_back(name, value.text());
-    return model::Labels::from(std::move(pairs));
-}
+model::Labels alertLabels(const LogLine& line) { return model::labelsFromJson(line.jsonValue("alert")["labels"]); }
 
 std::optional<HistoryEvent> parseHistoryEvent(const LogLine& line)
 {

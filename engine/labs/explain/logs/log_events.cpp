@@ -4,6 +4,7 @@
 #include "explain/send_error.h"
 #include "host/reason_texts.h"
 #include "host/vocabulary.h"
+#include "tracking/event_fields.h"
 
 #include <algorithm>
 #include <string_view>
@@ -23,7 +24,7 @@ Event makeTraceEvent(const HistoryEvent& historyEvent, std::string_view kind, Fi
     out.node = historyEvent.member;
     out.kind = kind;
     out.fields = std::move(fields);
-    out.fields.emplace_back(sourceField, "log");
+    out.fields.emplace_back(field::source.key, "log");
     return out;
 }
 
@@ -65,7 +66,7 @@ Fields inferredArrivalFields(const std::string& sender, const Fields& attempt)
     for (const auto& field : attempt)
         if (field.first == "group" || field.first == "receiver" || field.first == "status")
             out.push_back(field);
-    out.emplace_back(inferredField, "all");
+    out.emplace_back(field::inferredPart.key, "all");
     return out;
 }
 
@@ -313,7 +314,7 @@ std::optional<Event> LogEventConverter::closeFlush(const std::string& member, co
         historyEvent, "skipped", flush.isLatestEntryFromPeer ? reason::deduplicated : reason::alreadyNotified, out);
     if (flush.isLatestEntryFromPeer && !flush.writer.empty())
         out.back().fields.emplace_back("peer", flush.writer);
-    out.back().fields.emplace_back(inferredField, "all");
+    out.back().fields.emplace_back(field::inferredPart.key, "all");
     return std::move(out.back());
 }
 

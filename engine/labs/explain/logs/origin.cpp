@@ -4,6 +4,7 @@
 #include "base/text.h"
 #include "explain/history/group_history.h"
 #include "explain/logs/file_names.h"
+#include "tracking/group_key.h"
 
 #include <algorithm>
 #include <utility>
@@ -157,7 +158,7 @@ LogOrigin OriginLabels::origin() const
 LogOrigin originFromLokiLabels(std::string_view labels)
 {
     OriginLabels out;
-    const auto values = parseGroupKey("{}:" + std::string(labels)).values;
+    const auto values = tracking::parseGroupKey("{}:" + std::string(labels)).values;
     const bool hasFields = values.contains("msg") || values.contains("received");
     for (const auto& [name, value] : values)
         hasFields ? out.addUnlessLogField(name, value) : out.add(name, value);

@@ -21,8 +21,6 @@ constexpr int jsonDepthMax = 12; ///< Limit on the nesting of JSON values.
 /// The characters that are trimmed from log lines: whitespace, NUL bytes left by a crash, and the record separator of
 /// `journalctl -o json-seq`.
 constexpr std::string_view paddingCharacters{" \t\r\n\0\x1e", 6};
-/// The byte order mark that starts some files from Windows.
-constexpr std::string_view utf8Bom = "\xef\xbb\xbf";
 
 bool looksLikeJson(std::string_view text)
 {
@@ -137,14 +135,11 @@ public:
 
     void read()
     {
-        auto text = m_text;
-        if (text.starts_with(utf8Bom))
-            text.remove_prefix(utf8Bom.size());
-        const auto begin = text.substr(std::min(text.find_first_not_of(paddingCharacters), text.size()));
+        const auto begin = m_text.substr(std::min(m_text.find_first_not_of(paddingCharacters), m_text.size()));
         if (looksLikeJson(begin) && !firstJsonValue(begin.substr(0, begin.find('\n'))))
             readJsonValues(begin);
         else if (!readJournal() && !readTable())
-            readLines(text);
+            readLines(m_text);
     }
 
 private:

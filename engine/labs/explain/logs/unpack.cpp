@@ -2,7 +2,8 @@
 
 #include "base/compression.h"
 #include "base/i18n.h"
-#include "base/utf8.h"
+#include "base/letters.h"
+#include "base/text_file.h"
 
 #include <algorithm>
 #include <array>
@@ -12,8 +13,6 @@
 namespace halab::explain {
 
 namespace {
-
-using std::string_view_literals::operator""sv;
 
 /// Maximum number of nested compression layers to unpack. 2 allows a file that was compressed twice.
 constexpr int compressionLayersMax = 2;
@@ -41,7 +40,7 @@ constexpr std::array compressionFormats{
     CompressionFormat{"7z\xbc\xaf", nullptr, "7z x"},
 };
 
-tl::unexpected<Error> unsupportedFormatError(std::string_view command)
+std::unexpected<Error> unsupportedFormatError(std::string_view command)
 {
     return fail(ErrorKind::InvalidInput,
         formatText(I18n::tr("this file is packed in a way that cannot be read here. Unpack it first: %1"), {command}));
@@ -63,43 +62,6 @@ Result<std::string> decompress(
     return fail(ErrorKind::Limit,
         plausibleBytesMax < bytesMax ? I18n::tr("unpacked, this file is over 1,000 times as large. No log is like that")
                                      : tooLargeMessage);
-}
-
-/// The byte order of UTF-16 text. `None` means UTF-8 or binary data.
-enum class Utf16ByteOrder { None, LittleEndian, BigEndian };
-
-Utf16ByteOrder detectUtf16(std::string_view bytes)
-{
-    if (bytes.size() < 4)
-        return Utf16ByteOrder::None;
-    const auto isAscii = [&](std::size_t at) { return bytes[at] != 0 && static_cast<unsigned char>(bytes[at]) < 0x80; };
-    const bool isLittle = bytes.starts_with("\xff\xfe"sv) || (isAscii(0) && bytes[1] == 0);
-    if (isLittle && isAscii(2) && bytes[3] == 0)
-        return Utf16ByteOrder::LittleEndian;
-    const bool isBig = bytes.starts_with("\xfe\xff"sv) || (bytes[0] == 0 && isAscii(1));
-    return isBig && bytes[2] == 0 && isAscii(3) ? Utf16ByteOrder::BigEndian : Utf16ByteOrder::None;
-}
-
-std::string fromUtf16(std::string_view bytes, Utf16ByteOrder order)
-{
-    const auto unit = [&](std::size_t at) {
-        const auto first = static_cast<unsigned char>(bytes[at]), second = static_cast<unsigned char>(bytes[at + 1]);
-        return static_cast<char32_t>(order == Utf16ByteOrder::LittleEndian ? first | second << 8 : first << 8 | second);
-    };
-    std::string out;
-    out.reserve(bytes.size() / 2);
-    for (std::size_t i = 0; i + 1 < bytes.size(); i += 2) {
-        auto rune = unit(i);
-        const bool isSurrogatePair =
-            rune >= 0xd800 && rune < 0xdc00 && i + 3 < bytes.size() && unit(i + 2) >> 10 == 0x37;
-        if (isSurrogatePair) {
-            i += 2;
-            rune = 0x10000 + ((rune & 0x3ff) << 10 | (unit(i) & 0x3ff));
-        }
-        if (rune != 0xfeff) // byte order mark
-            appendUtf8(out, rune);
-    }
-    return out;
 }
 
 bool isTarArchive(std::string_view bytes)
@@ -124,8 +86,8 @@ Result<DecodedFile> decodeFile(std::string file, std::size_t bytesMax, const std
     }
     if (isTarArchive(out.bytes))
         return unsupportedFormatError("tar -xf");
-    if (const auto order = detectUtf16(out.bytes); order != Utf16ByteOrder::None)
-        out = {.bytes = fromUtf16(out.bytes, order), .isUnchanged = false};
+    if (hasByteOrderMark(out.bytes))
+        out = {.bytes = toUtf8(out.bytes), .isUnchanged = false};
     return out;
 }
 

@@ -8,6 +8,7 @@
 #include "lab/evidence/common_obstacles.h"
 #include "lab/evidence/given_answers.h"
 #include "lab/predicates/occurrence_predicate.h"
+#include "tracking/event_fields.h"
 
 #include <algorithm>
 #include <cmath>
@@ -343,7 +344,7 @@ void Judge::count(const Now& now)
     for (const auto& [node, deadline] : deadlines)
         m_peersDecidedAt = std::max(m_peersDecidedAt, deadline);
     const auto isFromWaitingPeer = [&](const Event& event) {
-        const auto deadline = deadlines.find(event.fieldText("from"));
+        const auto deadline = deadlines.find(field::from(event));
         return deadline != deadlines.end() && event.at <= deadline->second + now.late;
     };
     // what a late machine held back may still come
@@ -364,7 +365,7 @@ void Judge::count(const Now& now)
         lastCounted = event;
         if (first == zeroTime) {
             first = event->at;
-            m_facts["from"] = event->fieldText("from");
+            m_facts["from"] = field::from(*event);
         }
     }
     m_counted = inside + early;

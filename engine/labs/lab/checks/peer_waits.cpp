@@ -2,6 +2,7 @@
 
 #include "host/vocabulary.h"
 #include "lab/evidence/node_availability.h"
+#include "tracking/event_fields.h"
 
 namespace halab::lab {
 
@@ -15,9 +16,8 @@ std::map<std::string, Time> findPeerDeadlines(const std::vector<const Event*>& n
         for (const auto& wait : evidence.events().of(kind::notifyWait)) {
             if (wait.at > notification->at + margin)
                 break;
-            const Time end =
-                wait.at + std::chrono::duration_cast<Duration>(std::chrono::duration<double>(wait.fieldNumber("wait")));
-            if (end > notification->at && wait.fieldText("group") == notification->fieldText("group") &&
+            const Time end = wait.at + field::wait(wait);
+            if (end > notification->at && field::group(wait) == field::group(*notification) &&
                 !isNodeUnavailable(evidence.state(wait.node)))
                 out[wait.node] = end + margin;
         }
@@ -30,8 +30,8 @@ const Event* findPeerDeduplication(const Event& notification, const Evidence& ev
     if (notification.kind != kind::notificationReceived)
         return nullptr;
     return evidence.events().first(kind::decision, notification.id, [&](const Event& decision) {
-        return decision.reason == reason::deduplicated && decision.node != notification.fieldText("from") &&
-            decision.fieldText("group") == notification.fieldText("group");
+        return decision.reason == reason::deduplicated && decision.node != field::from(notification) &&
+            field::group(decision) == field::group(notification);
     });
 }
 

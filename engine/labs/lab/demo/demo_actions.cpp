@@ -3,6 +3,7 @@
 #include "base/i18n.h"
 #include "host/vocabulary.h"
 #include "lab/words/event_text.h"
+#include "tracking/event_fields.h"
 
 #include <algorithm>
 #include <utility>
@@ -38,20 +39,19 @@ std::optional<std::string> DemoActions::findPhrase(const Event& event)
     if (event.kind == kind::answerGiven || (event.kind == kind::nodeStopped && m_stoppingNodes.erase(event.node) > 0))
         return std::nullopt;
     if (event.kind == kind::alertReceived) {
-        const bool isNew = event.fieldText("from") == "student" && m_postedAlerts.size() < recordedActionsMax &&
-            m_postedAlerts.insert(event.node + event.fieldText("fingerprint")).second;
-        return isNew
-            ? std::optional(formatText(I18n::tr("sent the alert %1 to %2"), {event.fieldText("alertname"), mark}))
-            : std::nullopt;
+        const bool isNew = field::from(event) == "student" && m_postedAlerts.size() < recordedActionsMax &&
+            m_postedAlerts.insert(event.node + field::fingerprint(event)).second;
+        return isNew ? std::optional(formatText(I18n::tr("sent the alert %1 to %2"), {field::alertName(event), mark}))
+                     : std::nullopt;
     }
-    if (!event.field("by"))
+    if (!field::actor.isIn(event))
         return std::nullopt;
     auto command = asCompletedCommand(event);
     command.node = mark;
     auto phrase = formatEventAsCommand(command);
     if (!phrase || event.kind != kind::linkChanged)
         return phrase;
-    const auto from = event.fieldText("from"), to = event.fieldText("to"), state = event.fieldText("state");
+    const auto from = field::from(event), to = field::to(event), state = field::state(event);
     const auto& [first, second] = std::minmax(from, to);
     if (const std::pair change(first + ' ' + second + ' ' + state, event.at);
         std::exchange(m_lastLinkChange, change) == change)

@@ -8,6 +8,7 @@
 #include "lab/loading/theory.h"
 #include "lab/runner/expected_commands.h"
 #include "lab/words/event_captions.h"
+#include "tracking/event_fields.h"
 
 #include <algorithm>
 
@@ -21,8 +22,8 @@ constexpr std::chrono::minutes solutionSilenceMax{25};
 
 bool isOwnAction(const Event& event, bool isLabActing)
 {
-    const auto by = event.fieldText("by");
-    const bool isByApi = by == "api" || (event.kind == kind::alertReceived && event.fieldText("from") == "student");
+    const auto by = field::actor(event);
+    const bool isByApi = by == "api" || (event.kind == kind::alertReceived && field::from(event) == "student");
     return by == "student" || (isByApi && !isLabActing);
 }
 

@@ -12,6 +12,7 @@
 #include "lab/demo/scene_content.h"
 #include "lab/words/event_captions.h"
 #include "lab/words/event_text.h"
+#include "tracking/event_fields.h"
 
 #include <algorithm>
 #include <utility>
@@ -249,7 +250,7 @@ void DemoDirector::cueAuthoredCaption(const Event& event)
 {
     const auto& step = *m_runner.step();
     const std::map<std::string, std::string> facts{
-        {"from", event.fieldText("from").empty() ? event.node : event.fieldText("from")}};
+        {"from", field::from(event).empty() ? event.node : field::from(event)}};
     const auto add = [&](const auto& source, const std::string& noteKey, const std::string& fallback) {
         auto caption = source.demoCaption ? fillText(*source.demoCaption, facts, m_evidence) : fallback;
         if (!isNew(step.id + '\n' + source.say))

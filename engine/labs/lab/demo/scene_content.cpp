@@ -8,6 +8,7 @@
 #include "lab/demo/demo_actions.h"
 #include "lab/demo/file_excerpts.h"
 #include "lab/words/sentences.h"
+#include "tracking/event_fields.h"
 
 #include <algorithm>
 
@@ -101,7 +102,7 @@ std::vector<PlannedAction> planSolution(const Step& step, const Evidence& eviden
 void applySceneScript(
     Scene& scene, const SceneScript& script, const std::vector<NodeSpec>& nodesBefore, const Evidence& evidence)
 {
-    const auto from = scene.event.fieldText("from");
+    const auto from = field::from(scene.event);
     const auto fill = [&](const std::string& text) {
         return fillText(text, {{"from", from.empty() ? scene.event.node : from}}, evidence);
     };

@@ -1,6 +1,7 @@
 #include "lab/demo/scene_writer.h"
 
 #include "base/i18n.h"
+#include "exercise/question.h"
 #include "exercise/snapshot.h"
 #include "lab/checks/judge.h"
 #include "lab/demo/note_keys.h"
@@ -13,32 +14,37 @@ namespace halab::lab {
 
 namespace {
 
-/// Completes the scene of a question or of its answer. Returns false if the step has no such question.
-bool completeQuestion(Scene& scene, const std::string& id, const StepView& step)
+/// Returns `asked` for a scene. `rightAnswer` is empty as long as the answer is not revealed.
+SceneQuestion makeSceneQuestion(
+    const GuideQuestionView& asked, const std::string& rightAnswer, const Exercise& exercise)
 {
-    for (const auto& check : step.checks) {
-        const auto asked = std::ranges::find(check.questions, id, &GuideQuestionView::id);
-        if (asked == check.questions.end())
-            continue;
-        const bool isAnswer = scene.kind == Scene::Kind::Answer;
-        if (scene.caption.empty())
-            scene.caption = asked->prompt;
-        else if (isAnswer && scene.lead.empty())
-            scene.lead = asked->prompt;
-        scene.question = {.id = id, .isNumber = asked->choices.empty(), .isTime = asked->isTime};
-        for (const auto& choice : asked->choices)
-            scene.question.choices.push_back({.id = choice,
-                .text = asked->displayText(choice),
-                .isCorrect =
-                    isAnswer && (choice == asked->answer || std::ranges::count(asked->correctChoices, choice) > 0)});
-        if (isAnswer && scene.question.isNumber)
-            scene.question.choices.push_back(
-                {.id = asked->answer, .text = asked->answerText(asked->answer), .isCorrect = true});
-        scene.remark = isAnswer ? check.text : std::string();
-        scene.noteKeys.push_back(checkNoteKey(check.id));
-        return true;
-    }
-    return false;
+    SceneQuestion out{.id = asked.id,
+        .isNumber = asked.choices.empty(),
+        .isTime = asked.isTime,
+        .isCount = exercise.question(asked.id)->outcome.kind == PredictionOutcome::Kind::Count,
+        .min = asked.min,
+        .max = asked.max,
+        .prompt = asked.prompt};
+    for (const auto& choice : asked.choices)
+        out.choices.push_back({.id = choice,
+            .text = asked.displayText(choice),
+            .isCorrect = !rightAnswer.empty() &&
+                (choice == rightAnswer || std::ranges::contains(asked.correctChoices, choice))});
+    if (out.isNumber && !rightAnswer.empty())
+        out.choices.push_back({.id = rightAnswer, .text = asked.answerText(rightAnswer), .isCorrect = true});
+    return out;
+}
+
+/// Returns why a prediction came out as it did. `caption` is that of the scene which reveals it.
+std::string explainOutcome(const GuideQuestionView& prediction, const std::string& caption)
+{
+    std::string phases;
+    for (const auto& part : prediction.latencyParts)
+        phases += (phases.empty() ? "" : ", ") + part.text + " (" +
+            formatText(I18n::tr("%1 s"), {I18n::formatNumber(seconds(part.duration), 1)}) + ')';
+    if (!phases.empty())
+        return formatText(I18n::tr("The time adds up from these parts: %1."), {phases});
+    return prediction.explanation.empty() ? caption : prediction.explanation;
 }
 
 bool completeRound(Scene& scene, const std::string& name, const StepView& step)
@@ -95,24 +101,55 @@ std::vector<Scene> SceneWriter::write(std::vector<SceneCue> cues, const GuideVie
             continue;
         m_shownUntil = out.back().moment ? out.back().moment->snapshot->now : cuedAt;
         if (kind == Takeaway)
-            out.back().details = takeOutcomes(guide);
+            addOutcomes(out.back(), guide);
     }
     return out;
 }
 
-/// Returns the outcomes of the predictions that no scene has revealed yet, such as "Number of notifications: 1".
-std::string SceneWriter::takeOutcomes(const GuideView& guide)
+/// Completes the scene of a question or of its answer. Returns false if the step has no such question.
+bool SceneWriter::completeQuestion(Scene& scene, const std::string& id, const StepView& step) const
 {
-    std::string out;
-    for (const auto& step : guide.steps)
-        for (const auto& check : step.checks)
-            for (const auto& question : check.questions)
-                if (!question.actualAnswer.empty() && m_openPredictions.erase(question.id) > 0)
-                    out += (out.empty() ? "" : " · ") +
-                        formatText(I18n::tr("%1: %2", "a prediction and its outcome"),
-                            {question.choices.empty() ? question.name : I18n::tr("Outcome", "of a prediction"),
-                                question.answerText(question.actualAnswer)});
-    return out;
+    const auto& exercise = m_evidence.exercise();
+    for (auto check = step.checks.begin(); check != step.checks.end(); ++check) {
+        const auto asked = std::ranges::find(check->questions, id, &GuideQuestionView::id);
+        if (asked == check->questions.end())
+            continue;
+        const bool isAnswer = scene.kind == Scene::Kind::Answer;
+        if (scene.caption.empty())
+            scene.caption = asked->prompt;
+        else if (isAnswer && scene.lead.empty())
+            scene.lead = asked->prompt;
+        scene.question = makeSceneQuestion(*asked, isAnswer ? asked->answer : std::string(), exercise);
+        scene.remark = isAnswer ? check->text : std::string();
+        // The step's takeaway could give away the answer to a later question.
+        const bool isLast =
+            std::all_of(check + 1, step.checks.end(), [](const CheckView& later) { return later.questions.empty(); });
+        const auto takeaway = isAnswer && isLast ? fill(exercise.steps.at(std::size_t(scene.step)).takeaway) : "";
+        scene.question.reason = takeaway.empty() ? scene.remark : takeaway;
+        scene.noteKeys.push_back(checkNoteKey(check->id));
+        return true;
+    }
+    return false;
+}
+
+/// Adds the outcomes of the predictions that no scene has revealed yet, such as "Number of notifications: 1".
+void SceneWriter::addOutcomes(Scene& scene, const GuideView& guide)
+{
+    scene.details.clear();
+    for (const auto& step : guide.steps) {
+        for (const auto& check : step.checks) {
+            for (const auto& question : check.questions) {
+                if (question.actualAnswer.empty() || m_openPredictions.erase(question.id) == 0)
+                    continue;
+                scene.details += (scene.details.empty() ? "" : " · ") +
+                    formatText(I18n::tr("%1: %2", "a prediction and its outcome"),
+                        {question.choices.empty() ? question.name : I18n::tr("Outcome", "of a prediction"),
+                            question.answerText(question.actualAnswer)});
+                scene.outcomes.push_back(makeSceneQuestion(question, question.actualAnswer, m_evidence.exercise()));
+                scene.outcomes.back().reason = explainOutcome(question, scene.caption);
+            }
+        }
+    }
 }
 
 void SceneWriter::addStoryboardScene(SceneCue cue, const StepView& view, std::vector<Scene>& out)

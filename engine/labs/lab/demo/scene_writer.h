@@ -39,7 +39,8 @@ private:
     void addPremise(Scene& question, const StepView& view, std::vector<Scene>& out);
     void chooseMoment(Scene& scene, const GuideView& guide) const;
     static bool completeTakeaway(Scene& scene, const StepView& view, std::vector<Scene>& out);
-    std::string takeOutcomes(const GuideView& guide);
+    bool completeQuestion(Scene& scene, const std::string& id, const StepView& step) const;
+    void addOutcomes(Scene& scene, const GuideView& guide);
     void chooseSubject(Scene& scene, const StepView& view, std::vector<Scene>& out);
     void addLeadAndNotes(Scene& scene, const StepView& view);
     std::string fill(const std::string& text) const;

@@ -5,6 +5,8 @@
 #include "host/vocabulary.h"
 #include "lab/action_wording.h"
 #include "lab/evidence/node_availability.h"
+#include "tracking/event_fields.h"
+#include "tracking/group_key.h"
 
 #include <algorithm>
 #include <set>
@@ -25,7 +27,7 @@ EventId eventIdOrZero(const Event* event) { return event ? event->id : 0; }
 
 /// Returns whether the student made this change. Only such changes are reported as obstacles, because finding the lab's
 /// own changes may be part of the exercise.
-bool isStudentChange(const Event* change) { return change && change->fieldText("by") == "student"; }
+bool isStudentChange(const Event* change) { return change && field::isByStudent(*change); }
 
 /// Returns true if the event `failure` starts the clock of an exercise step. Such a step causes the failure on purpose,
 /// to show the effect of a broken configuration file.
@@ -95,10 +97,10 @@ bool isSilencedOnPurpose(const std::map<std::string, std::string>& group, const 
 /// Finds an unexpired silence among those listed in `decision`. Returns the event that created the silence, or nullptr.
 const Event* findActiveSilenceEvent(const Event& decision, const Evidence& evidence)
 {
-    const auto silenceIds = decision.fieldText("silences");
+    const auto silenceIds = field::silences(decision);
     return evidence.events().last(kind::silenceCreated, [&](const Event& created) {
-        const auto id = created.fieldText("id");
-        const auto hasSameId = [&](const Event& event) { return event.fieldText("id") == id; };
+        const auto id = field::id(created);
+        const auto hasSameId = [&](const Event& event) { return field::id(event) == id; };
         return silenceIds.find(id) != std::string::npos && !evidence.events().last(kind::silenceExpired, hasSameId);
     });
 }
@@ -128,18 +130,18 @@ std::vector<Obstacle> findUnintendedSilences(const Evidence& evidence)
     const auto& decisions = evidence.events().of(kind::decision);
     for (std::size_t offset = 1; offset <= std::min(decisions.size(), recentDecisionsMax); ++offset) {
         const auto& decision = decisions[decisions.size() - offset];
-        const auto group = decision.fieldText("group");
+        const auto group = field::group(decision);
         if (!groups.emplace(decision.node, group).second || decision.reason != reason::silenced ||
             isNodeUnavailable(evidence.state(decision.node)) ||
             decision.id < eventIdOrZero(lastEventOfNode(decision.node, kind::nodeStarted, evidence)))
             continue;
         const auto* silence = findActiveSilenceEvent(decision, evidence);
-        if (!silence || isSilencedOnPurpose(explain::parseGroupKey(group).values, evidence) ||
+        if (!silence || isSilencedOnPurpose(tracking::parseGroupKey(group).values, evidence) ||
             !reported.insert(silence->id).second)
             continue;
         const auto text = I18n::tr(
             "The silence %1 keeps %2 from notifying. No step asks for that, so expire it on the page “Silences”.");
-        out.push_back({.text = formatText(text, {silence->fieldText("matchers"), decision.node}),
+        out.push_back({.text = formatText(text, {field::matchers(*silence), decision.node}),
             .node = decision.node,
             .repairAction = {}});
     }

@@ -3,6 +3,7 @@
 #include "base/gotext.h"
 #include "host/vocabulary.h"
 #include "lab/evidence/silence_effect.h"
+#include "tracking/event_fields.h"
 
 #include <algorithm>
 #include <array>
@@ -92,7 +93,7 @@ bool wasNamed(const std::string& node, const std::string& reference, const Event
         return isNamed(node, reference, evidence);
     const auto* election =
         evidence.events().last(kind::replicaElected, [&](const Event& one) { return one.id < when.id; });
-    return election != nullptr && election->fieldText("from") == node;
+    return election != nullptr && field::from(*election) == node;
 }
 
 bool fits(const Event& event, const EventPattern& pattern, const Evidence& evidence)
@@ -136,11 +137,11 @@ bool carriesLabel(const Event& event, const std::string& name, const std::string
 {
     if (const auto* field = event.field(name); field && event.fieldText(name) == value)
         return true;
-    if (name == "instance" && evidence_detail::listHolds(event.fieldText("instances"), value))
+    if (name == "instance" && evidence_detail::listHolds(field::instances(event), value))
         return true;
     const auto pair = name + "=" + goQuote(value);
-    for (const auto* key : {"labels", "matchers", "group"}) {
-        if (event.fieldText(key).find(pair) != std::string::npos)
+    for (const auto& part : {field::labels, field::matchers, field::group}) {
+        if (part(event).find(pair) != std::string::npos)
             return true;
     }
     return SilenceEffect::fromEvent(event).selects(name, value);

@@ -2,6 +2,7 @@
 
 #include "base/gotext.h"
 #include "host/vocabulary.h"
+#include "tracking/event_fields.h"
 
 #include <algorithm>
 
@@ -22,9 +23,9 @@ GivenAnswers givenAnswers(const Question& question, const Evidence& evidence)
 {
     GivenAnswers out;
     for (const auto& event : evidence.events().of(kind::answerGiven)) {
-        if (event.fieldText("id") != question.id)
+        if (field::id(event) != question.id)
             continue;
-        const auto value = event.fieldText("value");
+        const auto value = field::value(event);
         out.last = value;
         out.isLastRight = isRightAnswer(question, value, evidence);
         out.lastAnsweredAt = event.at;

@@ -1,6 +1,7 @@
 #include "lab/evidence/silence_effect.h"
 
 #include "alertmanager/config/matcher_parser.h"
+#include "tracking/event_fields.h"
 
 #include <algorithm>
 #include <utility>
@@ -28,8 +29,8 @@ SilenceEffect SilenceEffect::fromApi(const json::Value& silence)
 SilenceEffect SilenceEffect::fromEvent(const Event& event)
 {
     SilenceEffect out;
-    if (event.field("matchers") != nullptr)
-        out.m_matchers = alertmanager::parseMatchers(event.fieldText("matchers")).value_or(out.m_matchers);
+    if (field::matchers.isIn(event))
+        out.m_matchers = alertmanager::parseMatchers(field::matchers(event)).value_or(out.m_matchers);
     return out;
 }
 

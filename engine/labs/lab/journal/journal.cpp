@@ -103,13 +103,7 @@ private:
             put(item);
         m_out.endArray();
     }
-    void put(const std::vector<std::string>& list)
-    {
-        m_out.beginArray();
-        for (const auto& item : list)
-            m_out.string(item);
-        m_out.endArray();
-    }
+    void put(const std::vector<std::string>& list) { m_out.stringArray(list); }
     void put(JournalEntry& entry)
     {
         m_out.beginObject();

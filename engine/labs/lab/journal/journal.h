@@ -118,8 +118,8 @@ struct Journal {
     bool editsDesign = false;
 };
 
-/// Maximum number of entries in a journal. Further inputs are not recorded, and JournaledSession::isComplete() then
-/// returns false.
+/// Maximum number of entries in a journal. Beyond it, only inputs that change the cluster are recorded, and
+/// JournaledSession::isComplete() returns false.
 inline constexpr std::size_t journalEntriesMax = 100'000;
 /// Maximum size of a journal that is serialized as JSON.
 inline constexpr std::size_t journalBytesMax = 32 * 1024 * 1024;

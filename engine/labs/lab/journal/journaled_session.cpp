@@ -21,7 +21,21 @@ std::string folderBaseName(std::string folder)
     return folder.substr(folder.rfind('/') + 1);
 }
 
+bool isReadOnlyRequest(const http::Request& request)
+{
+    return request.method.empty() || request.method == "GET" || request.method == "HEAD" ||
+        request.path.starts_with("/api/v1/query"); // long queries use POST
+}
+
 } // namespace
+
+bool isReadOnlyInput(const JournalInput& input)
+{
+    if (const auto* requestInput = std::get_if<HttpRequestInput>(&input))
+        return isReadOnlyRequest(requestInput->request);
+    return std::holds_alternative<CancelRequestInput>(input) || std::holds_alternative<PageOpenedInput>(input) ||
+        std::holds_alternative<AnswerInput>(input) || std::holds_alternative<ShowHintInput>(input);
+}
 
 JournaledSession::JournaledSession(std::unique_ptr<Session> session, const SessionOptions& options)
     : m_session(std::move(session))
@@ -71,12 +85,12 @@ JournalPosition JournaledSession::position() const
 JournaledSession::InputScope JournaledSession::recordInput(JournalInput input)
 {
     assert(m_journal.entries.empty() || m_journal.entries.back().position.step <= position().step);
-    assert(m_isComplete || m_journal.entries.size() == journalEntriesMax);
-    if (m_journal.entries.size() < journalEntriesMax)
+    // An open inspector page sends requests all the time. Only a replay needs them, because they affect the trace.
+    const bool isReplayable = m_journal.runtime == "simulated";
+    m_isComplete = m_isComplete && m_journal.entries.size() < journalEntriesMax;
+    if ((isReplayable && m_isComplete) || !isReadOnlyInput(input))
         m_journal.entries.push_back(
             {.position = position(), .input = std::move(input), .exerciseStep = runner().currentStep()});
-    else
-        m_isComplete = false;
     return InputScope(*this);
 }
 
@@ -179,7 +193,7 @@ Result<std::string> JournaledSession::redesign(const DesignEdit& change, Actor b
 
 Result<std::string> JournaledSession::recording(const std::string& /*other*/)
 {
-    return m_session->recording(toJson(m_journal));
+    return m_session->recording(m_isComplete ? toJson(m_journal) : std::string());
 }
 
 Result<std::unique_ptr<JournaledSession>> open(const SessionOptions& options)

@@ -14,6 +14,9 @@
 
 namespace halab::lab::journal {
 
+/// Returns whether the input leaves the cluster unchanged. Only the journal of a simulated run has such inputs.
+bool isReadOnlyInput(const JournalInput& input);
+
 /// The position at which a step of the exercise started.
 struct StepStart {
     std::string stepId; ///< The ID of the exercise step that started. Empty if no step has started.
@@ -29,8 +32,8 @@ public:
     ~JournaledSession() override;
 
     const Journal& journal() const { return m_journal; }
-    /// Returns true if the journal holds all inputs of the run. Returns false if the journal overflowed. The run can
-    /// then be replayed only up to the journal's last entry.
+    /// Returns false if the journal has overflowed. It then gets only the inputs that change the cluster, so the run
+    /// cannot be replayed exactly.
     bool isComplete() const { return m_isComplete; }
     JournalPosition position() const; ///< Returns the run's current position.
     const StepStart& stepStart() const { return m_stepStart; } ///< Returns where the most recent step started.

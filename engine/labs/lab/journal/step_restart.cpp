@@ -15,21 +15,6 @@ namespace {
 constexpr auto resumeSlice = std::chrono::seconds{1}; ///< Lab time between two checks for cancellation.
 constexpr auto resumeDurationMax = std::chrono::hours{2};
 
-bool isReadOnlyRequest(const http::Request& request)
-{
-    return request.method.empty() || request.method == "GET" || request.method == "HEAD" ||
-        request.path.starts_with("/api/v1/query"); // long queries use POST
-}
-
-/// Returns whether the input leaves the cluster unchanged.
-bool isReadOnlyInput(const JournalInput& input)
-{
-    if (const auto* requestInput = std::get_if<HttpRequestInput>(&input))
-        return isReadOnlyRequest(requestInput->request);
-    return std::holds_alternative<CancelRequestInput>(input) || std::holds_alternative<PageOpenedInput>(input) ||
-        std::holds_alternative<AnswerInput>(input) || std::holds_alternative<ShowHintInput>(input);
-}
-
 /// Returns whether a check of the current step has failed and can no longer pass.
 bool hasPermanentlyFailedCheck(const JournaledSession& run)
 {
@@ -121,8 +106,7 @@ Result<StepRestartPlan> planStepRestart(JournaledSession& run, StepRestartMode m
         return fail(ErrorKind::InvalidInput, "no step is under way");
     const auto& journal = run.journal();
     const auto& start = run.stepStart();
-    const bool canReplayExactly =
-        journal.runtime == "simulated" && !run.isResuming() && start.entryCount < journalEntriesMax;
+    const bool canReplayExactly = journal.runtime == "simulated" && !run.isResuming() && run.isComplete();
     if (mode == StepRestartMode::ExactReplay && canReplayExactly)
         return truncateAtStepStart(journal, start);
     StepRestartPlan out{.journal = journal, .until = {}, .hints = {}};

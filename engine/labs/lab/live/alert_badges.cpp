@@ -2,6 +2,7 @@
 
 #include "base/i18n.h"
 #include "base/rfc3339.h"
+#include "tracking/event_fields.h"
 
 #include <algorithm>
 #include <cmath>
@@ -118,7 +119,7 @@ void fillAlertmanagerBadge(NodeView& node, Time now, const Event* lastSent)
         setNodeBadge(node, phase == Silenced ? I18n::tr("silenced") : I18n::tr("inhibited"), "gossip");
     } else if (lastSent && (!newest || newest->isResolved || lastSent->at >= newest->since)) {
         setNodeBadge(node,
-            lastSent->fieldText("status") == "resolved"
+            field::isResolved(*lastSent)
                 ? formatText(I18n::tr("sent %1, last “resolved”"), {std::to_string(node.notificationsSent)})
                 : I18n::tr("sent %n notification|sent %n notifications", nullptr, node.notificationsSent),
             "notification");

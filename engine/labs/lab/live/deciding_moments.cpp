@@ -1,10 +1,12 @@
 #include "lab/live/deciding_moments.h"
 
 #include "exercise/predicate.h"
+#include "exercise/vocabulary.h"
 #include "host/vocabulary.h"
 #include "lab/runner/expected_commands.h"
 #include "lab/runner/runner.h"
 #include "lab/words/event_text.h"
+#include "tracking/event_fields.h"
 
 #include <algorithm>
 #include <utility>
@@ -41,7 +43,7 @@ int findMainPoints(const Step& step)
 /// Returns the node that acts in `event`.
 std::string actingNodeOf(const Event& event)
 {
-    return event.kind == kind::notificationReceived ? event.fieldText("from") : event.node;
+    return event.kind == kind::notificationReceived ? field::from(event) : event.node;
 }
 
 } // namespace

@@ -50,7 +50,7 @@ public:
     {
         if (!m_session) {
             if (const Status opened = openSession(); !opened)
-                return tl::unexpected(opened.error());
+                return std::unexpected(opened.error());
             return std::nullopt;
         }
         const Duration now = m_session->world().now() - m_session->startedAt();

@@ -11,6 +11,7 @@
 #include "host/fast_forward.h"
 #include "host/vocabulary.h"
 #include "lab/live/incident_try.h"
+#include "lab/live/outside_access.h"
 #include "lab/live/real_evidence.h"
 #include "lab/live/silence_preview.h"
 #include "lab/loading/loader.h"
@@ -19,6 +20,7 @@
 #include "lab/predicates/api_responses.h"
 #include "lab/silence_file.h"
 #include "lab/words/event_text.h"
+#include "tracking/event_fields.h"
 
 #include <algorithm>
 #include <array>
@@ -70,8 +72,10 @@ bool setsClockOfProgram(const Exercise& exercise)
 Result<std::unique_ptr<World>> makeWorld(const SessionOptions& options)
 {
     if (options.runtime == "loopback") {
-        if (auto world =
-                makeLoopbackWorld({.speed = options.speed, .reach = options.reach, .openToPages = options.openToPages}))
+        if (auto world = makeLoopbackWorld({.speed = options.speed,
+                .reach = options.reach,
+                .openToPages = options.openToPages,
+                .clocks = options.clocks}))
             return world;
         return fail(
             ErrorKind::Unsupported, "a browser cannot open sockets, so labs run only in the simulated runtime here");
@@ -199,6 +203,7 @@ LabSession::LabSession(SessionOptions options, Exercise exercise, std::unique_pt
     m_moments = std::make_unique<DecidingMoments>(*m_runner, static_cast<Evidence&>(*this));
     m_stops = std::make_unique<StopPoints>(m_exercise, *m_runner, static_cast<Evidence&>(*this));
     m_stops->setLabPauses(m_options.labPauses);
+    m_outside = std::make_unique<OutsideAccess>(*m_world, *m_student, *m_fleet, *m_view, *m_runner, *m_stops);
 }
 
 LabSession::~LabSession()
@@ -206,6 +211,7 @@ LabSession::~LabSession()
     m_tick.stop();
     m_soon.stop();
     m_world->trace().unsubscribe(m_subscription);
+    m_outside.reset();
     m_stops.reset();
     m_demo.reset();
     m_autopilot.reset();
@@ -277,7 +283,7 @@ void LabSession::noteEvent(const Event& event)
     m_stops->onEvent(event);
     m_moments->onEvent(event);
     if (canStop() && m_stops->shouldPauseAt(event))
-        m_world->setSpeed(0);
+        m_outside->pauseWorld();
     if (m_demo && m_demo->onEvent(event, m_autopilot->isActing()))
         pauseForScene();
     if (!isNews)
@@ -301,7 +307,7 @@ bool LabSession::isSetupEvent(const Event& event) const
 {
     if (m_exercise.setup.empty() || !m_autopilot || m_exercise.isCluster())
         return false; // nobody has to find out what is in a cluster of their own
-    const auto by = event.fieldText("by");
+    const auto by = field::actor(event);
     // A silence does not say whose it is.
     return by == actorName(Actor::Setup) ||
         (m_autopilot->setup().isBusy() && by != actorName(Actor::Student) &&
@@ -342,6 +348,8 @@ void LabSession::tick()
     if (isVirtual())
         m_view->keepPolling();
     judge();
+    if (m_outside->takeUnattendedPlay() && m_autopilot->mode() == LabMode::Student)
+        (void)m_autopilot->play(); // fails only if the button's actions are already running
     m_autopilot->tick();
     endFastForwardIfDone();
     pollDemo();
@@ -373,11 +381,12 @@ void LabSession::judge()
         return std::make_shared<const Snapshot>(std::move(picture));
     });
     if (m_runner->currentStep() != step && canStop() && m_stops->shouldPauseBeforeStep())
-        m_world->setSpeed(0);
+        m_outside->pauseWorld();
 }
 
 void LabSession::run(double speed, RunUntil until)
 {
+    m_outside->onUserSetsSpeed();
     m_stops->setRunUntil(speed > 0 ? until : RunUntil::Nothing);
     const bool skipsQuietTime =
         speed > 0 && until == RunUntil::Scene && m_demo && m_demo->isImprovising() && m_world->kind() == "loopback";
@@ -439,6 +448,7 @@ Snapshot LabSession::fullSnapshot()
     out.pause = m_stops->lastPause();
     if (isVirtual())
         previewNewSilence(out);
+    m_outside->linkBrowserWays(out.guide, *this);
     m_isShown = false;
     m_autopilot->fillGuideView(out.guide);
     m_moments->fillGuideView(out.guide);
@@ -560,6 +570,8 @@ Status LabSession::runCommand(const LabCommand& command, Actor by)
         (fault->target == FaultDefinition::Target::Node && !fault->requiredNodeKind) || fault->targetsMachineOrZone();
     if (by == Actor::Setup && m_runner->isReady() && isInSight)
         by = Actor::Solve; // a step's button has stopped or started a node, which the picture shows anyway
+    if (by == Actor::Student)
+        m_outside->onStudentActsInside();
     const auto stateBefore = state(command.node);
     auto done = fault->apply(*m_fleet, *m_wires, command, by);
     if (done && !fault->hasDedicatedEvent()) {
@@ -603,7 +615,7 @@ std::uint64_t LabSession::request(const std::string& node, http::Request request
             m_calls.erase(id);
             m_poller->touch(node);
             if (response && response->bodyError)
-                response = tl::unexpected(*response->bodyError);
+                response = std::unexpected(*response->bodyError);
             answer(std::move(response));
         });
     return id;

@@ -7,6 +7,7 @@
 #include "cluster/nodes/link_fault_controller.h"
 #include "cluster/nodes/poller.h"
 #include "cluster/nodes/prometheus_watch.h"
+#include "exercise/node_linter.h"
 #include "host/http/client.h"
 #include "lab/demo/demo_director.h"
 #include "lab/evidence/evidence.h"
@@ -20,11 +21,11 @@
 #include "lab/runner/posted_alerts.h"
 #include "lab/runner/runner.h"
 #include "lab/session.h"
-#include "lint/lab_linter.h"
 
 namespace halab::lab {
 
 class IncidentTry;
+class OutsideAccess;
 
 class LabSession final : public Session, private Evidence {
 public:
@@ -125,7 +126,7 @@ private:
     PaceLog m_pace{*m_world};
     Host* m_student = nullptr;
     EventLog m_events;
-    lint::NodeLintCache m_linted;
+    NodeLintCache m_linted;
     int m_subscription = 0;
     Time m_startedAt = zeroTime;
     /// When the initial fast-forward ends if the lab is still not ready. std::nullopt outside that fast-forward.
@@ -146,6 +147,7 @@ private:
     std::unique_ptr<PostedAlerts> m_fired; ///< by hand
     std::unique_ptr<IncidentTry> m_incidentTry; ///< nullptr unless the lab has an incident.
     std::unique_ptr<StopPoints> m_stops;
+    std::unique_ptr<OutsideAccess> m_outside;
     std::unique_ptr<DecidingMoments> m_moments;
     std::unique_ptr<http::Client> m_client;
     std::map<std::uint64_t, Call> m_calls;

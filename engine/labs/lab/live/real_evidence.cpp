@@ -3,6 +3,7 @@
 #include "base/i18n.h"
 #include "exercise/incident.h"
 #include "host/vocabulary.h"
+#include "tracking/event_fields.h"
 
 #include <algorithm>
 #include <array>
@@ -55,7 +56,7 @@ bool isRealEvidence(const Event& event)
     static constexpr auto kinds =
         std::to_array<std::string_view>({kind::log, kind::labReady, kind::labPace, kind::stepStarted, kind::stepPassed,
             kind::checkChanged, kind::uiOpened, kind::configReloaded, kind::nodeReady, kind::nodeFailed});
-    const auto actor = event.fieldText("by");
+    const auto actor = field::actor(event);
     return actor == "student" || actor == "solve" || std::ranges::count(kinds, event.kind) > 0;
 }
 

@@ -18,6 +18,7 @@
 #include "lab/loading/theory.h"
 #include "lab/words/join_attempts.h"
 #include "prometheus/server.h"
+#include "tracking/event_fields.h"
 
 #include <algorithm>
 #include <cmath>
@@ -92,13 +93,13 @@ std::string responseFaultText(const Fleet::NodeSlot& slot)
 std::string linkFaultText(const LinkView& link, const EventLog& events, Time start)
 {
     const auto* change = events.last(kind::linkChanged, [&](const Event& e) {
-        const auto from = e.fieldText("from"), to = e.fieldText("to");
+        const auto from = field::from(e), to = field::to(e);
         return !e.field("place") &&
             ((from == link.from && to == link.to) || (carriesResponses(link) && from == link.to && to == link.from));
     });
     if (!change)
         return link.cut ? I18n::tr("cut") : I18n::tr("degraded");
-    const bool byStudent = change->fieldText("by") == "student";
+    const bool byStudent = field::isByStudent(*change);
     const auto text = link.cut ? (byStudent ? I18n::tr("cut by you, %1") : I18n::tr("cut by the lab, %1"))
                                : (byStudent ? I18n::tr("degraded by you, %1") : I18n::tr("degraded by the lab, %1"));
     return formatText(text, {formatClock(change->at - start)});
@@ -109,21 +110,6 @@ const Event* findLastEventAfter(const EventLog& events, std::string_view kind, c
 {
     const auto* last = events.last(kind, [&](const Event& e) { return e.node == node; });
     return last && last->id > since ? last : nullptr;
-}
-
-/// Counts the notifications that the node sent or received in the entire run. A restart or a new alert does not reset
-/// the count.
-void countNotifications(const EventLog& events, NodeView& out)
-{
-    const bool isReceiver = out.kind == NodeKind::Receiver;
-    if (!isReceiver && out.kind != NodeKind::Alertmanager)
-        return;
-    for (const auto& event : events.of(isReceiver ? kind::notificationReceived : kind::notificationSent)) {
-        if (event.node != out.name)
-            continue;
-        ++out.notificationsSent;
-        out.notificationsFiring += isReceiver && event.fieldText("status") == "firing";
-    }
 }
 
 /// Returns true if the series of the servers that write to `store` differ only in the label by which it merges them.
@@ -211,8 +197,7 @@ SessionView::SessionView(World& world, Time startedAt, const Evidence& evidence,
 void SessionView::onEvent(const Event& event)
 {
     m_traffic.add(event);
-    m_deliveries.onEvent(event);
-    m_judge.onEvent(event);
+    m_model.add(event);
     if (event.kind == kind::nodeStarted)
         std::erase_if(m_failedJoins, [&](const auto& entry) { return entry.first.first == event.node; });
     if (const auto address = event.kind == kind::memberJoined ? event.fieldText("address") : ""; !address.empty())
@@ -235,7 +220,7 @@ void SessionView::rebuildLinksFrom(const std::string& node)
             [&](const LinkView& link) { return link.from == spec.name; });
     }
     m_links = std::move(out);
-    m_deliveries.retainLinks(m_links);
+    m_model.retainLinks(m_links);
 }
 
 const ApiResponse* SessionView::latestResponse(const std::string& node, const std::string& path) const
@@ -284,7 +269,10 @@ Snapshot SessionView::snapshot()
     out.links = m_links;
     markUnpeeredLinks(out);
     markFailedJoins(out);
-    m_deliveries.fill(out.links, out.now, m_evidence.tells(kind::gossipReceive));
+    const bool tracesGossip = m_evidence.tells(kind::gossipReceive); // the real programs do not report their packets
+    for (auto& link : out.links)
+        if (link.layer != LinkLayer::Scrape && (link.layer != LinkLayer::Gossip || tracesGossip))
+            link.delivery = m_model.isArriving(link, out.now) ? LinkDelivery::Arriving : LinkDelivery::None;
     addGuests(out);
     const bool isOpenChallenge = m_exercise.isChallenge() && m_events.of(kind::labFinished).empty();
     for (auto& link : out.links) {
@@ -374,6 +362,13 @@ std::string SessionView::withPublishedAddresses(std::string command) const
     return command;
 }
 
+std::string SessionView::webUrlOf(const Fleet::NodeSlot& slot) const
+{
+    NodeView view;
+    fillAddress(slot, view);
+    return view.webUrl;
+}
+
 void SessionView::fillAddress(const Fleet::NodeSlot& slot, NodeView& out) const
 {
     out.address = slot.spec->name + ":" + std::to_string(slot.spec->webPort);
@@ -410,12 +405,14 @@ NodeView SessionView::nodeView(const Fleet::NodeSlot& slot)
     // A clock that the exercise itself has set is for the student to find.
     const auto* skew = m_events.last(kind::nodeSkewed, [&](const Event& e) { return e.node == out.name; });
     if (skew &&
-        (skew->fieldText("by") == actorName(Actor::Student) || skew->fieldText("by") == actorName(Actor::Solve) ||
+        (field::actor(*skew) == actorName(Actor::Student) || field::actor(*skew) == actorName(Actor::Solve) ||
             hasPassedDiagnosis(m_exercise, m_events)))
         out.clockSkew = std::chrono::round<Duration>(std::chrono::duration<double>(skew->fieldNumber("by_seconds")));
     fillAddress(slot, out);
     out.ownAddress = slot.host->network().ownAddress().toString();
-    countNotifications(m_events, out);
+    const auto totals = m_model.notifications().totalsOf(out.name);
+    out.notificationsSent = out.kind == NodeKind::Receiver ? totals.received : totals.sent;
+    out.notificationsFiring = totals.receivedFiring;
     if (out.kind == NodeKind::Alertmanager && m_exercise.showsInAnyStep(&TopologyDisplayOptions::disk))
         out.silencesOnDisk = countSilencesOnDisk(slot, m_world.now());
     out.settingsText = describeShownSettings(slot, m_exercise, m_links);
@@ -608,12 +605,12 @@ void SessionView::fillReceiverView(const Fleet::NodeSlot& slot, NodeView& out)
 {
     out.stateText = out.receiverFault.empty() ? I18n::tr("ready") : out.receiverFault;
     latestResponse(slot.spec->name, "/api/notifications"); // polled only so that snapshots store the response
-    const auto* last = m_judge.last(slot.spec->name);
+    const auto* last = m_model.notifications().last(slot.spec->name);
     if (!last)
         return;
     const auto count = std::to_string(out.notificationsSent);
-    if (explain::isUnwanted(last->kind))
-        out.badge = formatText(I18n::tr("received %1, last: %2"), {count, explain::notificationKindText(last->kind)});
+    if (tracking::isUnwanted(last->kind))
+        out.badge = formatText(I18n::tr("received %1, last: %2"), {count, tracking::notificationKindText(last->kind)});
     else if (last->saysResolved)
         out.badge = formatText(I18n::tr("received %1, last “resolved”"), {count});
     else

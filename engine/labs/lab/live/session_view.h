@@ -8,9 +8,8 @@
 #include "cluster/nodes/poller.h"
 #include "cluster/nodes/wiring.h"
 #include "exercise/snapshot.h"
-#include "explain/notification_classifier.h"
 #include "lab/evidence/evidence.h"
-#include "lab/live/link_deliveries.h"
+#include "tracking/alerting_model.h"
 
 #include <map>
 #include <string>
@@ -48,6 +47,9 @@ public:
     /// Rewrites the node addresses in `command`. If another program occupies a node's default port, 127.0.0.1:PORT is
     /// replaced by the address at which the node is actually reachable.
     std::string withPublishedAddresses(std::string command) const;
+    /// Returns NodeView::webUrl of the node.
+    std::string webUrlOf(const Fleet::NodeSlot& slot) const;
+    const tracking::AlertingModel& model() const { return m_model; }
 
 private:
     bool isSimulated() const { return m_world.kind() == "simulated"; }
@@ -86,8 +88,7 @@ private:
     /// the Alertmanager, and when a peer joins it.
     std::map<std::pair<std::string, std::string>, int> m_failedJoins;
     Traffic m_traffic;
-    LinkDeliveries m_deliveries;
-    explain::NotificationClassifier m_judge;
+    tracking::AlertingModel m_model;
 };
 
 } // namespace halab::lab

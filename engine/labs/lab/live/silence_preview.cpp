@@ -3,6 +3,7 @@
 #include "alertmanager/config/matcher_parser.h"
 #include "host/vocabulary.h"
 #include "lab/checks/judge.h"
+#include "tracking/event_fields.h"
 
 #include <algorithm>
 
@@ -16,13 +17,13 @@ constexpr auto silenceCheckDelayMax = std::chrono::milliseconds{300};
 json::Value silenceFromEvent(const Event& created)
 {
     json::Writer out;
-    out.beginObject().field("id", created.fieldText("id")).key("matchers").beginArray();
-    const auto matchers = alertmanager::parseMatchers(created.fieldText("matchers"));
+    out.beginObject().field("id", field::id(created)).key("matchers").beginArray();
+    const auto matchers = alertmanager::parseMatchers(field::matchers(created));
     for (const auto& matcher : matchers.value_or(std::vector<model::Matcher>())) {
         out.beginObject().field("name", matcher.name()).field("value", matcher.value());
         out.field("isRegex", matcher.isRegex()).field("isEqual", matcher.isEqual()).endObject();
     }
-    out.endArray().key("status").beginObject().field("state", created.fieldText("state")).endObject().endObject();
+    out.endArray().key("status").beginObject().field("state", field::state(created)).endObject().endObject();
     return json::parse(out.text()).value_or(json::Value());
 }
 
@@ -41,7 +42,7 @@ ApiResponse addSilenceToResponse(const ApiResponse* polled, const Event& created
 {
     const auto* known = polled ? polled->json.array() : nullptr;
     auto silences = known ? *known : json::Value::Array();
-    const auto isCreated = [&](const json::Value& silence) { return silence["id"].text() == created.fieldText("id"); };
+    const auto isCreated = [&](const json::Value& silence) { return silence["id"].text() == field::id(created); };
     if (std::ranges::none_of(silences, isCreated))
         silences.push_back(silenceFromEvent(created));
     return {.requestedAt = created.at, .status = 200, .json = json::Value(std::move(silences)), .text = {}};

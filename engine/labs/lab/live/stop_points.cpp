@@ -3,6 +3,7 @@
 #include "base/i18n.h"
 #include "host/vocabulary.h"
 #include "lab/words/event_text.h"
+#include "tracking/event_fields.h"
 
 #include <algorithm>
 
@@ -28,7 +29,7 @@ bool StopPoints::isFirstGossipSend(const Event& event)
     constexpr std::size_t rememberedMax = 1000;
     if (m_seenGossip.size() >= rememberedMax)
         m_seenGossip.erase(m_seenGossip.begin());
-    if (!m_seenGossip.emplace(event.cause, event.fieldText("to")).second)
+    if (!m_seenGossip.emplace(event.cause, field::to(event)).second)
         return false;
     const auto isCause = [&](const Event& e) { return e.id == event.cause; };
     return !m_evidence.events().last(kind::silenceMerged, isCause) &&
@@ -45,7 +46,7 @@ void StopPoints::recordScenePause()
 
 bool StopPoints::shouldPauseBeforeStep()
 {
-    if (!m_labPausesEnabled || !m_waitsForReader || m_runner.currentStep() <= 0 || !m_runner.dependsOnTime())
+    if (!choosesPauses() || !m_waitsForReader || m_runner.currentStep() <= 0 || !m_runner.dependsOnTime())
         return false;
     m_runUntil = RunUntil::Nothing;
     m_lastPauseCondition = nullptr;
@@ -100,13 +101,13 @@ bool StopPoints::shouldPauseAt(const Event& event)
     std::string text;
     PredicatePtr when;
     bool byLab = false;
-    const auto* step = m_labPausesEnabled ? m_runner.step() : nullptr;
+    const auto* step = choosesPauses() ? m_runner.step() : nullptr;
     for (std::size_t i = 0; step && i < step->pauses.size() && !byLab; ++i) {
         const auto& pause = step->pauses[i];
         if (!triggersLabPause(*step, i, event))
             continue;
-        text = fillText(
-            pause.say, {{"from", event.fieldText("from").empty() ? event.node : event.fieldText("from")}}, m_evidence);
+        text =
+            fillText(pause.say, {{"from", field::from(event).empty() ? event.node : field::from(event)}}, m_evidence);
         when = pause.when;
         byLab = true;
     }
@@ -125,7 +126,7 @@ bool StopPoints::shouldPauseAt(const Event& event)
 void StopPoints::onEvent(const Event& event)
 {
     m_latestEvent = event.id;
-    if (const auto by = m_lastPauseCondition ? event.fieldText("by") : std::string(); by == "student" || by == "api")
+    if (const auto by = m_lastPauseCondition ? field::actor(event) : std::string(); by == "student" || by == "api")
         m_lastUserAction = event.id;
 }
 

@@ -27,6 +27,9 @@ public:
     void setRunUntil(RunUntil until) { m_runUntil = until; }
     /// Enables or disables the pauses that the exercise defines.
     void setLabPauses(bool on) { m_labPausesEnabled = on; }
+    /// Sets whether the lab chooses no pause at all, because the student is not looking at the guide.
+    void setSuspended(bool on) { m_isSuspended = on; }
+    bool isSuspended() const { return m_isSuspended; }
     /// Sets whether the lab pauses at the start of an exercise step that depends on time. The pause lasts until the GUI
     /// has displayed the step.
     void setWaitsForReader(bool on) { m_waitsForReader = on; }
@@ -47,6 +50,7 @@ public:
     PauseView lastPause() const;
 
 private:
+    bool choosesPauses() const { return m_labPausesEnabled && !m_isSuspended; }
     bool matchesRunUntil(const Event& event);
     bool isFirstGossipSend(const Event& event);
     bool triggersLabPause(const Step& step, std::size_t index, const Event& event);
@@ -56,7 +60,7 @@ private:
     const Runner& m_runner;
     Evidence& m_evidence;
     RunUntil m_runUntil = RunUntil::Nothing;
-    bool m_labPausesEnabled = false;
+    bool m_labPausesEnabled = false, m_isSuspended = false;
     /// If true, the lab pauses at the start of a time-dependent step until the guide displays that step.
     bool m_waitsForReader = false;
     /// The time of the latest matching event for each pause that the exercise defines. Keyed by step ID and pause

@@ -3,10 +3,10 @@
 #include "base/durations.h"
 #include "base/yaml.h"
 #include "cluster/nodes/faults.h"
+#include "exercise/node_linter.h"
 #include "host/vocabulary.h"
 #include "lab/loading/readable.h"
 #include "lab/loading/theory.h"
-#include "lint/lab_linter.h"
 
 #include <algorithm>
 #include <optional>
@@ -238,7 +238,7 @@ void checkNarrowWindows(const AdviceContext& context)
 /// rule is not listed. Also warns about each listed rule that has no finding.
 void checkExpectedFindings(const AdviceContext& context)
 {
-    const auto findings = lint::lintNodes(context.exercise.nodes);
+    const auto findings = nodeLinter().lint(context.exercise.nodes);
     const auto& expected = context.exercise.expected;
     const LintFilter unexpectedErrors{
         .rules = {}, .excludedRules = expected, .minSeverity = LintFinding::Severity::Error};

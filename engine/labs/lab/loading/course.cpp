@@ -189,7 +189,7 @@ Result<CoursePlan> loadCoursePlan(const Disk& disk, const std::string& labsFolde
     HALAB_TRY(text);
     const auto root = yaml::load(*text, file);
     if (!root)
-        return tl::unexpected(root.error());
+        return std::unexpected(root.error());
     Reading reading(file);
     MapReader fields(*root, "the course", reading);
     int version = 1;
@@ -212,7 +212,7 @@ Result<CoursePlan> loadCoursePlan(const Disk& disk, const std::string& labsFolde
         plan.symptoms = readSymptoms(*symptoms, seenFolders, reading);
     fields.finish();
     if (!reading.complaints.empty())
-        return tl::unexpected(reading.asError());
+        return std::unexpected(reading.asError());
     return plan;
 }
 

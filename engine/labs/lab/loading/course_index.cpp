@@ -35,10 +35,7 @@ void writeIndexEntry(const ExerciseSummary& summary, json::Writer& out)
     for (const auto& [key, member] : summaryFlags)
         out.field(key, summary.*member);
     for (const auto& [key, member] : summaryLists) {
-        out.key(key).beginArray();
-        for (const auto& text : summary.*member)
-            out.string(text);
-        out.endArray();
+        out.key(key).stringArray(summary.*member);
     }
     out.key("nodes").beginObject();
     for (const auto& [kind, count] : summary.nodes)

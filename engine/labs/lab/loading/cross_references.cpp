@@ -2,14 +2,13 @@
 #include "base/text.h"
 #include "cluster/nodes/faults.h"
 #include "cluster/nodes/kinds.h"
+#include "exercise/node_linter.h"
 #include "exercise/question.h"
 #include "exercise/scripted_trial.h"
 #include "lab/action_wording.h"
 #include "lab/loading/loading.h"
 #include "lab/loading/theory.h"
 #include "lab/loading/trial_clones.h"
-#include "lint/lab_linter.h"
-#include "lint/rule.h"
 
 #include <algorithm>
 #include <array>
@@ -280,6 +279,8 @@ void namesInSteps(const yaml::Node& list, const Exercise& exercise, Reading& rea
             reference(step.roundAnchor->node, where, exercise, reading);
         if (step.moment.on && !step.moment.on->node.empty())
             reference(step.moment.on->node, *where.find("moment"), exercise, reading);
+        for (const auto& node : step.browser.nodes)
+            reference(node, *where.find("browser"), exercise, reading);
         for (const auto& node : step.moment.highlight)
             reference(node, *where.find("moment"), exercise, reading);
         for (std::size_t k = 0; k < step.pauses.size(); ++k) {
@@ -348,18 +349,15 @@ void steps(const yaml::Node& list, const Exercise& exercise, Reading& reading)
 /// These rules must be listed if and only if the lab violates them. Violations of other rules are left to `halab lint`.
 void flaws(const yaml::Node& root, const yaml::Node& nodes, const Exercise& exercise, Reading& reading)
 {
-    const auto findings = lint::lintNodes(exercise.nodes);
-    const auto isBreaking = [](const std::string& flaw) {
-        const auto* rule = lint::findRule(flaw);
-        return rule != nullptr && rule->breaksLessons;
-    };
+    const auto findings = nodeLinter().lint(exercise.nodes);
+    const auto isBreaking = nodeLinter().breaksLessons;
     for (const auto& one : findings) {
         const auto* node = nodes.find(one.node);
         if (isBreaking(one.rule) && std::ranges::find(exercise.expected, one.rule) == exercise.expected.end())
             reading.complain(node ? *node : nodes, one.message + " (" + one.rule + ")");
     }
     for (const auto& flaw : exercise.expected) {
-        if (!lint::isLintRule(flaw))
+        if (!nodeLinter().hasRule(flaw))
             reading.complain(*root.find("expect"),
                 "“expect” names “" + flaw + "”, which is not a rule of halab check; --explain lists the rules");
         else if (isBreaking(flaw) && std::ranges::find(findings, flaw, &LintFinding::rule) == findings.end())

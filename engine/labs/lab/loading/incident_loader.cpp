@@ -19,7 +19,7 @@ constexpr std::size_t causeFaultsMax = 3, causeAnswersMax = 4;
 
 Status statusOfReading(const Reading& reading)
 {
-    return reading.complaints.empty() ? Status() : tl::unexpected(reading.asError());
+    return reading.complaints.empty() ? Status() : std::unexpected(reading.asError());
 }
 
 Status failInCause(const CauseFile& file, const char* key, const std::string& message)
@@ -146,7 +146,7 @@ Result<const yaml::Node*> IncidentLoader::findEntry(const CauseFile& file, const
     if (const auto* entry = entries.find(file.scalar(key)))
         return entry;
     const auto names = joined(entries.members, ", ", [](const yaml::Member& entry) { return entry.key.scalar; });
-    return tl::unexpected(
+    return std::unexpected(
         failInCause(file, key, "“" + std::string(key) + "” of a cause must be one of: " + names).error());
 }
 

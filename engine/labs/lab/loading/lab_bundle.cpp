@@ -3,10 +3,14 @@
 #include "base/compression.h"
 #include "base/file_path.h"
 #include "base/hash.h"
+#include "base/letters.h"
+#include "base/regex.h"
 #include "base/text.h"
 #include "exercise/lab_files.h"
+#include "host/private_files.h"
 #include "host/world.h"
 #include "lab/loading/loader.h"
+#include "redact/redactor.h"
 
 #include <algorithm>
 #include <charconv>
@@ -177,23 +181,39 @@ std::string LabBundle::toBytes() const
 
 std::string LabBundle::digest() const { return sha256Hex(uncompressedBytes()); }
 
-LabBundle LabBundle::withoutNotes() const
+Result<LabBundle> LabBundle::forStudents(std::vector<std::string>* removals) const
 {
+    static const Regex allowsSecrets = *Regex::compile(R"((?m)^# halab: allow secret\b)");
     auto out = *this;
     out.m_files.erase(notesFile);
-    return out;
+    if (allowsSecrets.matches(m_files.at(exerciseFile)))
+        return out;
+    redact::Redactor redactor(
+        {.scope = redact::RedactionScope::Recognized, .comments = redact::CommentHandling::Redact});
+    for (int pass = 0; pass < 2; ++pass) // the second pass removes copies that precede their secret
+        for (auto& [path, text] : out.m_files)
+            if (auto redacted = redactor.redactFile(path, text); redacted != toUtf8(text))
+                text = std::move(redacted);
+    if (redactor.removals().empty())
+        return out;
+    const auto secrets = redactor.secrets();
+    for (const auto& [path, text] : out.m_files)
+        HALAB_TRY(secrets.verifyAbsent(text, path));
+    if (removals != nullptr)
+        *removals = redactor.removals();
+    return fromFiles(std::move(out.m_files));
 }
 
 Status LabBundle::extractTo(Disk& disk, const std::string& folder) const
 {
     if (!disk.list(folder).empty())
         return fail(ErrorKind::InvalidInput, folder + " already contains files");
-    return extractOver(disk, folder);
+    return disk.apply(FileChanges::inFolder(folder, m_files));
 }
 
 Status LabBundle::extractOver(Disk& disk, const std::string& folder) const
 {
-    return disk.apply(FileChanges::inFolder(folder, m_files));
+    return disk.apply(makePrivateCopies(disk, folder, m_files));
 }
 
 } // namespace halab::lab

@@ -10,6 +10,7 @@
 #include <map>
 #include <string>
 #include <string_view>
+#include <vector>
 
 namespace halab::lab {
 
@@ -39,13 +40,16 @@ public:
     std::string digest() const;
     const Files& files() const { return m_files; }
     const std::string& id() const { return m_id; } ///< The lab id from lab.yaml.
-    /// Returns a copy for students, without the teacher's notes.md.
-    LabBundle withoutNotes() const;
+    /// Returns the copy for a pack or a class: without the teacher's notes.md, and with stand-ins for its secrets. The
+    /// comment "# halab: allow secret" in lab.yaml declares that they are made up, so that they stay. `removals`
+    /// receives the place of each removed secret.
+    Result<LabBundle> forStudents(std::vector<std::string>* removals = nullptr) const;
 
     /// Writes the bundle's files into `folder`, with lab.yaml at the top level. Returns an error if the folder is not
     /// empty.
     Status extractTo(Disk& disk, const std::string& folder) const;
-    /// Writes the files over an earlier version in `folder`. Other files there are retained.
+    /// Writes the files over an earlier version in `folder`. Other files there are retained. Only the owner can
+    /// read a new file.
     Status extractOver(Disk& disk, const std::string& folder) const;
 
 private:

@@ -165,7 +165,6 @@ void readRunUntil(const yaml::Node& node, Action& out, Reading& reading)
     MapReader fields(node, "“run_until”", reading);
     fields.required("check");
     fields.string("check", out.id);
-    fields.notYet({"event"});
     fields.finish();
 }
 

@@ -77,7 +77,6 @@ void temporal(MapReader& fields, Check& out, Reading& reading)
             reading.complain(*node, "“count” counts events, so the check needs “notification”, “decision” or “event”");
     }
     fields.duration("tolerance", time.tolerance);
-    fields.notYet({"sequence"});
     if (found > 1)
         reading.complain(fields.node(), fields.what() + " has more than one of eventually, always, never and count");
 }
@@ -98,9 +97,8 @@ void feedback(const yaml::Node& list, std::vector<Feedback>& out, Reading& readi
         fields.required("say");
         fields.text("say", entry.say);
         fields.boolean("progress", entry.isProgress);
-        // Labs of earlier releases name the button instead of the action. `say` is not translated yet.
         entry.namesRetryAction = std::ranges::count(findTextActions(entry.say), "again", &TextAction::verb) > 0;
-        entry.advisesRetry = entry.namesRetryAction || entry.say.find("Try this step again") != std::string::npos;
+        entry.advisesRetry = entry.namesRetryAction;
         fields.boolean("retry", entry.advisesRetry);
         fields.finish();
     }
@@ -188,6 +186,19 @@ void readTryCommand(MapReader& step, Step& out, Reading& reading)
     fields.finish();
 }
 
+void readBrowserWay(const yaml::Node& node, Step& out, Reading& reading)
+{
+    MapReader fields(node, "“browser”", reading);
+    fields.required("at");
+    fields.strings("at", out.browser.nodes);
+    fields.string("page", out.browser.page);
+    fields.required("text");
+    fields.text("text", out.browser.text);
+    if (fields.boolean("play", out.browser.plays) && out.play.empty())
+        reading.complain(node, "“play” in “browser” needs a step with a button (key “play”)");
+    fields.finish();
+}
+
 StepStage readStage(MapReader& fields)
 {
     StepStage stage;
@@ -239,6 +250,8 @@ void step(const yaml::Node& node, Step& out, Reading& reading)
             actions(*list, out.play, reading);
         button.finish();
     }
+    if (const auto* browser = fields.optional("browser"))
+        readBrowserWay(*browser, out, reading);
     const auto* checkList = fields.required("checks");
     if (several)
         rounds(*several, checkList, out, reading);
@@ -263,7 +276,6 @@ void step(const yaml::Node& node, Step& out, Reading& reading)
         readCharts(*list, out.charts, reading);
     if (const auto* setting = fields.optional("slider"))
         out.slider = slider(*setting, reading);
-    fields.notYet({"checkpoint", "cleanup"});
     fields.finish();
 }
 
@@ -375,7 +387,6 @@ void narration(const yaml::Node& list, std::vector<Narration>& out, Reading& rea
             entry.when = predicateAlone(*when, reading);
         fields.boolean("once", entry.once);
         entry.demoCaption = readDemoCaption(fields, reading);
-        fields.notYet({"pause"});
         fields.finish();
     }
 }

@@ -304,7 +304,6 @@ void node(const std::string& name, const yaml::Node& value, const std::map<std::
         reading.complain(*fields.optional("replay"), "only a Prometheus can have “replay”");
     fields.boolean("watched", spec.isWatched);
     fields.optional("blocked"); // read where all names are at hand
-    fields.notYet({"config"});
     fields.finish();
     validateNodeName(name, value, reading);
     spec.environment = all.environment;
@@ -338,7 +337,6 @@ void timings(const yaml::Node& node, Exercise& out, Reading& reading)
             for (const auto& member : args->members)
                 topology_detail::arguments(member.value, unused, reading);
         }
-        fields.notYet({"scale", "profile"});
         fields.finish();
         if (name.scalar == out.timing || (out.timing.empty() && name.scalar == out.timings.front()))
             out.values = std::move(values);
@@ -386,7 +384,6 @@ void topology(const yaml::Node& root, LabFiles& files, Exercise& out, Reading& r
     fields.choice("intervals", intervals, {"lab", "real"});
     out.hasRealIntervals = intervals == "real";
     const auto* nodes = fields.required("nodes");
-    fields.notYet({"links"});
     fields.finish();
     if (!nodes)
         return;

@@ -32,9 +32,9 @@ bool isExercise(const yaml::Node& root) { return root.find("steps") != nullptr; 
 int formatVersion(MapReader& fields, Reading& reading)
 {
     int version = 0;
-    if (fields.required("halab") && fields.integer("halab", version, 0, 1000) && (version < 1 || version > 4))
+    if (fields.required("halab") && fields.integer("halab", version, 0, 1000) && (version < 1 || version > 5))
         reading.complain(fields.node(),
-            "format version " + std::to_string(version) + " is not supported; this HA Lab reads versions 1 to 4");
+            "format version " + std::to_string(version) + " is not supported; this HA Lab reads versions 1 to 5");
     return version;
 }
 
@@ -142,7 +142,6 @@ void ending(MapReader& fields, Exercise& out, Reading& reading)
     if (const auto* grading = fields.optional("grading")) {
         MapReader inner(*grading, "“grading”", reading);
         inner.integer("pass", out.passPoints, 1, 100);
-        inner.notYet({"hint_cost", "report"});
         inner.finish();
     }
 }
@@ -275,7 +274,7 @@ Result<Exercise> loadExercise(
     out.text = std::move(*text);
     auto root = yaml::load(out.text, out.file);
     if (!root)
-        return tl::unexpected(root.error());
+        return std::unexpected(root.error());
     Reading reading(out.file);
     MapReader fields(*root, "the exercise", reading);
     const int version = loader_detail::formatVersion(fields, reading);
@@ -287,7 +286,6 @@ Result<Exercise> loadExercise(
         HALAB_TRY(incident.emplace(out, reading).prepare(disk, files, *root));
     }
     loader_detail::body(*root, fields, files, out, reading);
-    fields.notYet({"requires", "allow", "timing"});
     fields.finish();
     out.eventKinds = std::move(reading.eventKinds);
     for (std::size_t i = 0; i < out.steps.size() && reading.complaints.empty(); ++i) {
@@ -301,7 +299,7 @@ Result<Exercise> loadExercise(
     loading::checkActionTexts(out, reading);
     out.texts = std::move(reading.texts);
     if (!reading.complaints.empty())
-        return tl::unexpected(reading.asError());
+        return std::unexpected(reading.asError());
     if (version == 1) {
         loader_detail::keepDefault("cluster.thorough-gossip", "true", out);
         loader_detail::keepDefault("data.snapshots-only", "false", out);
@@ -318,7 +316,7 @@ std::vector<Result<Exercise>> loadEachCause(const Disk& disk, const std::string&
         return out;
     const auto catalog = loadIncidentCatalog(disk, folder);
     if (!catalog)
-        return {tl::unexpected(catalog.error())};
+        return {std::unexpected(catalog.error())};
     for (const auto& cause : catalog->causes)
         if (cause.id != first->cause.id)
             out.push_back(loadExercise(disk, folder, timing, findIncidentNumber(catalog->causes, cause.id)));
@@ -347,7 +345,7 @@ Result<std::vector<NodeSpec>> loadNodes(const Disk& disk, const std::string& fol
     fields.required("topology");
     loading::topology(*root, files, out, reading);
     if (!reading.complaints.empty())
-        return tl::unexpected(reading.asError());
+        return std::unexpected(reading.asError());
     return std::move(out.nodes);
 }
 

@@ -53,13 +53,7 @@ std::string formatSpans(const MarkupSpans& spans) { return spans.empty() ? "none
 /// Returns true if `text` contains `node` as a complete word: "alertmanager-12" does not contain "alertmanager-1".
 bool containsNodeName(const std::string& text, const std::string& node)
 {
-    const auto continuesName = [](char c) { return isLetterOrNonAscii(c) || isAsciiDigit(c); };
-    for (auto at = text.find(node); at != std::string::npos; at = text.find(node, at + 1)) {
-        const auto end = at + node.size();
-        if ((at == 0 || !continuesName(text[at - 1])) && (end == text.size() || !continuesName(text[end])))
-            return true;
-    }
-    return false;
+    return containsWholeWord(text, node, [](char c) { return isLetterOrNonAscii(c) || isAsciiDigit(c); });
 }
 
 /// Returns true if a node name consists only of letters, and so could also be a translatable word. True for "app",

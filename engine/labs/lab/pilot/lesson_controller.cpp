@@ -15,28 +15,6 @@ namespace {
 /// The lab speed that snapshots report during a replay. Consumers use the speed to estimate the lab time between two
 /// snapshots. A replay is delivered in slices of one second.
 constexpr double reportedReplaySpeed = 7;
-constexpr auto solveTimeSlice = std::chrono::seconds{1};
-constexpr auto solveAllTimeout = std::chrono::hours{1};
-
-Status solveAllSteps(journal::JournaledSession& run, const journal::ReplayProgressCallback& onProgress)
-{
-    const auto& runner = run.runner();
-    int lastStartedStep = -1;
-    while (!runner.isFinished()) {
-        if (runner.isReady() && runner.currentStep() > lastStartedStep && !run.isSolving()) {
-            lastStartedStep = runner.currentStep();
-            HALAB_TRY(run.solveStep());
-        }
-        run.run(1, RunUntil::Nothing);
-        run.world().runUntil([&] { return runner.isFinished(); }, solveTimeSlice);
-        if (!run.solveError().empty())
-            return fail(ErrorKind::Internal, run.solveError());
-        const auto progress = double(std::max(0, runner.currentStep())) / double(run.exercise().steps.size());
-        if (!onProgress(progress) || run.world().now() - run.startedAt() > solveAllTimeout)
-            return fail(ErrorKind::Canceled, "the lab's own solution did not finish");
-    }
-    return {};
-}
 
 } // namespace
 
@@ -85,24 +63,14 @@ void LessonController::repeatOpenEdits()
         m_inputRepeater = std::make_unique<InputRepeater>(*m_run, std::move(inputs));
 }
 
-void LessonController::replay(const journal::Journal& journal, const journal::JournalPosition& until, int fork,
-    const journal::JournalPosition& end, const SessionOptions& options)
+void LessonController::replay(
+    const journal::Journal& journal, const journal::JournalPosition& until, const SessionOptions& options)
 {
     close();
     startRun(journal::replayOptions(journal, options),
         [&](journal::JournaledSession& run, const journal::ReplayProgressCallback& onProgress) -> Status {
-            HALAB_TRY(journal::continueReplay(run, journal, until, onProgress));
-            if (fork < 0)
-                return {};
-            HALAB_TRY(run.tryFork(std::size_t(fork)));
-            return journal::continueReplay(run, journal::Journal(run.journal()), end, onProgress);
+            return journal::continueReplay(run, journal, until, onProgress);
         });
-}
-
-void LessonController::openSolved(const SessionOptions& options)
-{
-    close();
-    startRun(options, solveAllSteps);
 }
 
 void LessonController::close()

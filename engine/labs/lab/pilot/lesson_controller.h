@@ -62,12 +62,8 @@ public:
     void open(const SessionOptions& options);
     /// Takes over a run that the caller has opened with `options`.
     void adopt(std::unique_ptr<journal::JournaledSession> run, const SessionOptions& options);
-    /// Replays `journal` up to `until` in a new run. If `fork` ≥ 0, then starts the exercise's “What if” scenario with
-    /// that index, and runs on to `end`.
-    void replay(const journal::Journal& journal, const journal::JournalPosition& until, int fork,
-        const journal::JournalPosition& end, const SessionOptions& options);
-    /// Opens a simulated lab and runs its solution from the first step to the last.
-    void openSolved(const SessionOptions& options);
+    /// Replays `journal` up to `until` in a new run.
+    void replay(const journal::Journal& journal, const journal::JournalPosition& until, const SessionOptions& options);
     void close();
 
     // If one of the following methods needs a new run, it only queues the request. processRequests() carries it out.

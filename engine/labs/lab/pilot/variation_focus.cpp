@@ -1,6 +1,7 @@
 #include "lab/pilot/variation_focus.h"
 
 #include "host/vocabulary.h"
+#include "tracking/event_fields.h"
 
 #include <algorithm>
 #include <set>
@@ -26,7 +27,7 @@ void removeOtherAlerts(NodeView& node, const std::string& subject)
 void focusOnAlert(VariationResult& result, const std::string& subject)
 {
     std::erase_if(result.events, [&](const Event& event) {
-        const auto labels = event.fieldText("labels") + event.fieldText("group");
+        const auto labels = field::labels(event) + field::group(event);
         return !labels.empty() && labels.find(subject) == std::string::npos;
     });
     std::set<std::string> omitted;

@@ -6,6 +6,7 @@
 #include "lab/loading/theory.h"
 #include "lab/pilot/variation_focus.h"
 #include "lab/runner/runner.h"
+#include "tracking/event_fields.h"
 
 #include <algorithm>
 #include <utility>
@@ -39,11 +40,11 @@ void summarizeNotifications(VariationResult& result)
         if (event.kind != kind::notificationReceived || event.at < from)
             continue;
         times.push_back(event.at);
-        const auto text = event.fieldText("status") == "resolved" ? I18n::tr("“resolved” after %1 from %2")
-                                                                  : I18n::tr("“firing” after %1 from %2");
+        const auto text =
+            field::isResolved(event) ? I18n::tr("“resolved” after %1 from %2") : I18n::tr("“firing” after %1 from %2");
         if (times.size() <= listedNotificationsMax)
             result.details += (times.size() > 1 ? " · " : "") +
-                formatText(text, {formatHumanDuration(event.at - from), event.fieldText("from")});
+                formatText(text, {formatHumanDuration(event.at - from), field::from(event)});
     }
     result.details += times.size() > listedNotificationsMax ? " · …" : "";
     result.summary = times.size() == 2

@@ -5,6 +5,7 @@
 #include "lab/predicates/api_responses.h"
 #include "lab/predicates/per_node_predicate.h"
 #include "lab/predicates/table.h"
+#include "tracking/event_fields.h"
 
 namespace halab::lab {
 
@@ -88,7 +89,7 @@ private:
         const std::string& fingerprint, const std::string& node, const EvidenceScope& scope, const Evidence& evidence)
     {
         const auto* received = evidence.events().first(kind::alertReceived, scope.since,
-            [&](const Event& e) { return e.node == node && e.fieldText("fingerprint") == fingerprint; });
+            [&](const Event& e) { return e.node == node && field::fingerprint(e) == fingerprint; });
         return received ? PredicateResult::since(*received) : PredicateResult::yes(evidence.now());
     }
 

@@ -6,6 +6,7 @@
 #include "lab/predicates/api_responses.h"
 #include "lab/predicates/per_node_predicate.h"
 #include "lab/predicates/table.h"
+#include "tracking/event_fields.h"
 
 #include <algorithm>
 
@@ -44,7 +45,7 @@ std::vector<SilenceEffect::LabelValues> readCoveredAlerts(const yaml::Node& list
 PredicateResult silenceStateSince(
     const std::string& id, const std::string& state, const std::string& node, const Evidence& evidence)
 {
-    const auto isAboutSilence = [&](const Event& e) { return e.node == node && e.fieldText("id") == id; };
+    const auto isAboutSilence = [&](const Event& e) { return e.node == node && field::id(e) == id; };
     const Event* cause = nullptr;
     const bool expired = state == "expired";
     for (const auto* kind : {kind::silenceCreated, kind::silenceMerged, kind::silenceExpired, kind::silenceUpdated}) {
@@ -126,7 +127,7 @@ private:
             return true;
         const auto id = silence["id"].text();
         const auto* created =
-            evidence.events().first(kind::silenceCreated, 0, [&](const Event& e) { return e.fieldText("id") == id; });
+            evidence.events().first(kind::silenceCreated, 0, [&](const Event& e) { return field::id(e) == id; });
         return created && isNamed(created->node, m_originNode, evidence);
     }
 

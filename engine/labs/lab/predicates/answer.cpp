@@ -5,6 +5,7 @@
 #include "lab/evidence/given_answers.h"
 #include "lab/loading/loading.h"
 #include "lab/predicates/table.h"
+#include "tracking/event_fields.h"
 
 #include <algorithm>
 #include <iterator>
@@ -236,11 +237,11 @@ public:
         const auto conditional = std::ranges::find_if(m_conditionalAnswers, [&](const ConditionalAnswer& candidate) {
             return candidate.when->evaluate({}, evidence).truth == Truth::True;
         });
-        const auto* event = evidence.events().last(
-            kind::answerGiven, [&](const Event& e) { return e.fieldText("id") == m_question.id; });
+        const auto* event =
+            evidence.events().last(kind::answerGiven, [&](const Event& e) { return field::id(e) == m_question.id; });
         if (!event)
             return PredicateResult::unknown();
-        const auto value = event->fieldText("value");
+        const auto value = field::value(*event);
         const bool isRight = conditional == m_conditionalAnswers.end() ? isRightAnswer(m_question, value, evidence)
                                                                        : value == conditional->choice;
         PredicateResult out = isRight ? PredicateResult::yes(event->at) : PredicateResult::no();

@@ -5,6 +5,7 @@
 #include "lab/predicates/occurrence_predicate.h"
 #include "lab/predicates/per_node_predicate.h"
 #include "lab/predicates/table.h"
+#include "tracking/event_fields.h"
 
 #include <algorithm>
 
@@ -35,9 +36,9 @@ private:
         bool any = false;
         const auto nodes = resolveNodeNames(m_nodes, {NodeKind::Alertmanager}, evidence, any);
         return std::ranges::find(nodes, event.node) != nodes.end() &&
-            (m_outcome.empty() || event.fieldText("outcome") == m_outcome) &&
+            (m_outcome.empty() || field::outcome(event) == m_outcome) &&
             (m_reason.empty() || event.reason == m_reason) &&
-            (m_group.empty() || event.fieldText("group").find(m_group) != std::string::npos);
+            (m_group.empty() || field::group(event).find(m_group) != std::string::npos);
     }
 
     std::vector<std::string> m_nodes;

@@ -47,7 +47,6 @@ bool eventPattern(const yaml::Node& outer, EventPattern& out, Reading& reading)
             out.fields[name] = value;
     }
     fields.stringMap("match", out.fields);
-    fields.notYet({"first"});
     fields.finish();
     return !out.kind.empty();
 }

@@ -3,10 +3,10 @@
 // load its file.
 
 #include "exercise/map_reader.h"
+#include "exercise/node_linter.h"
 #include "lab/evidence/node_availability.h"
 #include "lab/predicates/in_use.h"
 #include "lab/predicates/table.h"
-#include "lint/lab_linter.h"
 
 #include <algorithm>
 #include <iterator>
@@ -18,7 +18,7 @@ namespace {
 void reportUnknownLintRules(const std::vector<std::string>& rules, const yaml::Node& where, Reading& reading)
 {
     for (const auto& rule : rules) {
-        if (!lint::isLintRule(rule))
+        if (!nodeLinter().hasRule(rule))
             reading.complain(where, "the linter has no rule “" + rule + "”; halab check --explain lists all rules");
     }
 }

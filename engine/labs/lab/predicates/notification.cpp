@@ -5,6 +5,7 @@
 #include "host/vocabulary.h"
 #include "lab/predicates/per_node_predicate.h"
 #include "lab/predicates/table.h"
+#include "tracking/event_fields.h"
 
 #include <algorithm>
 
@@ -15,8 +16,8 @@ namespace {
 bool mentionsAnySubject(const Event& notification, const std::vector<std::string>& subjects)
 {
     std::string text;
-    for (const char* field : {"labels", "alertname", "instances", "title"})
-        text += lowerAscii(notification.fieldText(field)) + '\n';
+    for (const auto& part : {field::labels, field::alertName, field::instances, field::title})
+        text += lowerAscii(part(notification)) + '\n';
     return std::ranges::any_of(
         subjects, [&](const std::string& subject) { return text.find(lowerAscii(subject)) != std::string::npos; });
 }
@@ -68,11 +69,11 @@ bool NotificationPredicate::matches(const Event& event, const Evidence& evidence
     const auto receivers = resolveNodeNames(m_receivers, {NodeKind::Receiver}, evidence, any);
     if (std::ranges::find(receivers, event.node) == receivers.end())
         return false;
-    if (!m_status.empty() && event.fieldText("status") != m_status)
+    if (!m_status.empty() && field::status(event) != m_status)
         return false;
-    if (!m_from.empty() && !isNamed(event.fieldText("from"), m_from, evidence))
+    if (!m_from.empty() && !isNamed(field::from(event), m_from, evidence))
         return false;
-    if (m_alertCount >= 0 && event.fieldInteger("firing") + event.fieldInteger("resolved") != m_alertCount)
+    if (m_alertCount >= 0 && field::firing(event) + field::resolved(event) != m_alertCount)
         return false;
     if (!m_subjects.empty() && !mentionsAnySubject(event, m_subjects))
         return false;
@@ -85,7 +86,7 @@ bool NotificationPredicate::matches(const Event& event, const Evidence& evidence
         return true;
     // The sender logs its reason only after the receiver has accepted the notification.
     const auto* sent = evidence.events().first(
-        kind::notificationSent, event.id, [&](const Event& e) { return e.node == event.fieldText("from"); });
+        kind::notificationSent, event.id, [&](const Event& e) { return e.node == field::from(event); });
     return sent && sent->reason == m_reason;
 }
 

@@ -1,6 +1,7 @@
 #include "lab/predicates/occurrence_predicate.h"
 
 #include "host/vocabulary.h"
+#include "tracking/event_fields.h"
 
 #include <algorithm>
 
@@ -25,7 +26,7 @@ PredicateResult OccurrencePredicate::evaluate(const EvidenceScope& scope, Eviden
         return PredicateResult::no();
     const auto& first = *events.front();
     auto out = PredicateResult::since(first);
-    out.templateValues["from"] = first.kind == kind::decision ? first.node : first.fieldText("from");
+    out.templateValues["from"] = first.kind == kind::decision ? first.node : field::from(first);
     return out;
 }
 

@@ -5,6 +5,7 @@
 #include "lab/predicates/api_responses.h"
 #include "lab/predicates/per_node_predicate.h"
 #include "lab/predicates/table.h"
+#include "tracking/event_fields.h"
 
 #include <algorithm>
 
@@ -43,7 +44,7 @@ private:
             return PredicateResult::unknown();
         const auto* eventKind = m_health == "down" ? kind::targetDown : kind::targetUp;
         const auto* event = evidence.events().first(eventKind, std::max<EventId>(scope.since, 1),
-            [&](const Event& e) { return e.node == node && e.fieldText("instance") == *instance; });
+            [&](const Event& e) { return e.node == node && field::instance(e) == *instance; });
         if (event && scope.since > 0)
             return PredicateResult::since(*event);
         const auto* response = freshResponse(node, "/api/v1/targets", scope, evidence);

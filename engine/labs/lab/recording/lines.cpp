@@ -310,10 +310,7 @@ std::string formatCommand(const RunnerCommand& command)
         fields.flag("solved", command.saved.solved);
         fields.flag("skipped", command.saved.skipped);
         writeStringMap(out, "answers", command.saved.answers);
-        out.key("points").beginObject();
-        for (const auto& [check, count] : command.saved.points)
-            out.field(check, count);
-        out.endObject().endObject();
+        out.key("points").objectOf(command.saved.points).endObject();
     }
     return finishLine(out);
 }

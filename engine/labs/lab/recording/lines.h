@@ -11,7 +11,13 @@
 
 namespace halab::lab::recording_lines {
 
-inline constexpr GzipLineLimits lineLimits{.textBytesMax = 1024UL * 1024 * 1024, .lineBytesMax = 32UL * 1024 * 1024};
+/// Returns the limits on the text of a recording file of `fileBytes`. A run of any length stays within them, because
+/// its text compresses about tenfold. A crafted file that expands much further does not.
+inline GzipLineLimits lineLimits(std::size_t fileBytes)
+{
+    constexpr std::uint64_t bytesAlwaysAllowed = 1024UL * 1024 * 1024, expansionMax = 100;
+    return {.textBytesMax = bytesAlwaysAllowed + expansionMax * fileBytes, .lineBytesMax = 32UL * 1024 * 1024};
+}
 
 /// Returns the number of a response body. Each body is stored in a line of its own, and other lines refer to it by
 /// number.

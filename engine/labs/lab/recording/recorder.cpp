@@ -86,7 +86,7 @@ void Recorder::record(const Event& event, bool isSecret)
 
 bool Recorder::isSnapshotDue(Duration interval) const
 {
-    return !m_writer->isFull() && (isZero(m_lastSnapshotTime) || m_run.now() - m_lastSnapshotTime >= interval);
+    return isZero(m_lastSnapshotTime) || m_run.now() - m_lastSnapshotTime >= interval;
 }
 
 void Recorder::record(const Snapshot& snapshot)

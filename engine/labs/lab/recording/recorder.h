@@ -23,7 +23,7 @@ public:
     void recordEvaluation(const std::function<void()>& update);
     void record(const Event& event, bool isSecret);
     void record(const RunnerCommand& command) { m_writer->add(command); }
-    /// Returns true if the last snapshot is at least `interval` old and the recording has space for another.
+    /// Returns true if the last snapshot is at least `interval` old.
     bool isSnapshotDue(Duration interval) const;
     void record(const Snapshot& snapshot);
     /// Records only the current message rates of the links. Use it instead of a snapshot if nothing else has changed.

@@ -13,11 +13,13 @@
 #include "lab/runner/runner_command.h"
 
 #include <cstdint>
+#include <iterator>
 #include <map>
 #include <memory>
 #include <optional>
 #include <string>
 #include <string_view>
+#include <utility>
 #include <variant>
 #include <vector>
 
@@ -107,16 +109,50 @@ struct RecordedResult {
     int score = 0, scoreMax = 0;
     bool isFinished = false;
     ExerciseVerdict verdict = ExerciseVerdict::Unknown;
-    bool isTruncated = false; ///< True if the run continued after the recording reached its size limit.
+    bool isTruncated = false; ///< True if release 1.6 or earlier cut off the end of a long run.
     std::string journal = {}; ///< The run's inputs as JSON (journal/journal.h); empty if it had no journal.
+};
+
+class RecordingReader;
+
+/// The entries of a recording, as a range. Each iteration decodes them from the compressed file again, because the
+/// entries of a long run do not fit into memory.
+class RecordedEntries {
+public:
+    /// An input iterator. The entry that it points to is valid until it is incremented.
+    class Iterator {
+    public:
+        explicit Iterator(std::string_view file);
+
+        const RecordedEntry& operator*() const { return *m_entry; }
+        Iterator& operator++();
+        bool operator==(std::default_sentinel_t) const { return !m_entry; }
+
+    private:
+        std::shared_ptr<RecordingReader> m_reader;
+        std::optional<RecordedEntry> m_entry;
+    };
+
+    RecordedEntries() = default;
+    /// `file` must be a valid recording.
+    explicit RecordedEntries(SharedText file)
+        : m_file(std::move(file))
+    {
+    }
+
+    const std::string& file() const { return *m_file; }
+    Iterator begin() const { return Iterator(*m_file); }
+    static std::default_sentinel_t end() { return {}; }
+
+private:
+    SharedText m_file = std::make_shared<const std::string>();
 };
 
 struct Recording {
     static constexpr int version = 1;
-    static constexpr std::size_t fileBytesMax = 64UL * 1024 * 1024;
 
     RecordedLab lab;
-    std::vector<RecordedEntry> entries;
+    RecordedEntries entries;
     RecordedResult result;
 
     Duration length() const { return result.at - lab.startedAt; }
@@ -126,8 +162,8 @@ struct Recording {
 inline constexpr std::size_t recordingPrefixBytes = 4096;
 bool looksLikeRecording(std::string_view prefix);
 
-/// Parses a recording file. Returns a user-facing error if the file is not a recording, is damaged or too long, or
-/// comes from a newer version.
+/// Parses a recording file. Returns a user-facing error if the file is not a recording, is damaged, or comes
+/// from a newer version.
 Result<Recording> readRecording(std::string_view bytes);
 Result<Recording> readRecordingFile(const Disk& disk, const std::string& path);
 
@@ -136,6 +172,8 @@ Result<Exercise> exerciseOf(const RecordedLab& lab);
 
 /// Returns the lab's files by the paths that the loader expects: "labs/silence-sync/lab.yaml", "conf/…".
 std::map<std::string, std::string> layoutOf(const RecordedLab& lab);
+/// Returns the path in layoutOf() of the lab's file `path`, or std::nullopt if that path leads outside the layout.
+std::optional<std::string> layoutPathOf(const RecordedLab& lab, const std::string& path);
 std::string labFolder(const RecordedLab& lab); ///< Returns the lab's folder in layoutOf(), e.g. "labs/silence-sync".
 
 } // namespace halab::lab

@@ -4,6 +4,7 @@
 #include "lab/recording/recorded_snapshot_builder.h"
 #include "lab/recording/regrader.h"
 #include "lab/words/step_story.h"
+#include "tracking/event_fields.h"
 
 #include <algorithm>
 
@@ -59,7 +60,7 @@ public:
             return;
         const auto step = indexOf(event.fieldText("step"));
         if (step < m_lastVerdicts.size())
-            m_lastVerdicts[step] = {.at = event.at, .event = event.id, .title = event.fieldText("title")};
+            m_lastVerdicts[step] = {.at = event.at, .event = event.id, .title = field::title(event)};
     }
 
     void finish(Time end)
@@ -168,31 +169,29 @@ Result<RecordingSummary> summarizeRecording(const Recording& recording)
     return out;
 }
 
-Snapshot snapshotAt(const Recording& recording, Time moment)
+std::map<Time, RecordedPicture> picturesAt(
+    const Recording& recording, const std::set<Time>& moments, Duration eventAgeMax)
 {
+    std::map<Time, RecordedPicture> out;
     RecordedSnapshotBuilder builder(recording.lab);
+    auto moment = moments.begin();
+    const auto takeSnapshot = [&] {
+        auto& snapshot = out[*moment].snapshot = builder.snapshot();
+        snapshot.now = *moment++;
+    };
     for (const auto& entry : recording.entries) {
-        const auto* change = std::get_if<ViewChange>(&entry);
-        if (change && change->at > moment && !builder.snapshot().nodes.empty())
-            break;
-        if (change)
+        if (const auto* recorded = std::get_if<RecordedEvent>(&entry); recorded && !recorded->isSecret) {
+            const auto& event = recorded->event;
+            for (auto at = moments.lower_bound(event.at); at != moments.end() && *at - event.at <= eventAgeMax; ++at)
+                out[*at].recentEvents.push_back(event);
+        } else if (const auto* change = std::get_if<ViewChange>(&entry)) {
+            while (moment != moments.end() && change->at > *moment && !builder.snapshot().nodes.empty())
+                takeSnapshot();
             builder.apply(*change);
+        }
     }
-    auto out = builder.snapshot();
-    out.now = moment;
-    return out;
-}
-
-std::vector<Event> eventsUntil(const Recording& recording, Time moment)
-{
-    std::vector<Event> out;
-    for (const auto& entry : recording.entries) {
-        const auto* recorded = std::get_if<RecordedEvent>(&entry);
-        if (recorded && recorded->event.at > moment)
-            break;
-        if (recorded && !recorded->isSecret)
-            out.push_back(recorded->event);
-    }
+    while (moment != moments.end())
+        takeSnapshot();
     return out;
 }
 

@@ -7,6 +7,8 @@
 #include "lab/recording/recording.h"
 
 #include <cstddef>
+#include <map>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -46,9 +48,14 @@ struct RecordingSummary {
 /// Evaluates the recording's checks again and builds its summary.
 Result<RecordingSummary> summarizeRecording(const Recording& recording);
 
-/// Returns the nodes and links at `moment`. The snapshot's guide is empty.
-Snapshot snapshotAt(const Recording& recording, Time moment);
-/// Returns the events that were visible to the student, up to `moment`.
-std::vector<Event> eventsUntil(const Recording& recording, Time moment);
+/// What a drawing of the cluster shows of one moment.
+struct RecordedPicture {
+    Snapshot snapshot; ///< The nodes and links. The guide is empty.
+    std::vector<Event> recentEvents; ///< Only events that were visible to the student, oldest first.
+};
+
+/// Returns the picture of each of `moments`, with the events of the last `eventAgeMax`. Reads the recording only once.
+std::map<Time, RecordedPicture> picturesAt(
+    const Recording& recording, const std::set<Time>& moments, Duration eventAgeMax);
 
 } // namespace halab::lab

@@ -34,11 +34,8 @@ RecordingWriter::RecordingWriter(const RecordedLab& lab)
 
 void RecordingWriter::write(const std::string& lines)
 {
-    if (m_isFull)
-        return;
     m_out.append(lines);
-    m_estimatedMemory += lines.size() + sizeof(RecordedEntry);
-    m_isFull = m_out.compressedSize() > bytesMax || m_estimatedMemory > memoryMax;
+    m_file.append(m_out.takeOutput());
 }
 
 std::size_t RecordingWriter::internBody(const RequestKey& key, const std::string& text)
@@ -47,7 +44,6 @@ std::size_t RecordingWriter::internBody(const RequestKey& key, const std::string
     if (last.number == 0 || last.text != text) {
         const bool isLong = std::min(text.size(), last.text.size()) >= diffBytesMin;
         const auto number = ++m_bodyCount;
-        m_estimatedMemory += text.size();
         write(isLong ? recording_lines::formatBody(number, last.number, computeTextDelta(last.text, text))
                      : recording_lines::formatBody(number, text));
         last = {.text = text, .number = number, .snapshotText = {}};
@@ -67,8 +63,6 @@ std::size_t RecordingWriter::internSnapshotBody(const RequestKey& key, const Sha
 
 void RecordingWriter::add(const Event& event, bool isSecret)
 {
-    if (!m_isFull)
-        m_lastEventTime = event.at;
     write(recording_lines::formatEvent(event, m_start, isSecret));
 }
 
@@ -175,12 +169,12 @@ void RecordingWriter::addLinkRates(Time at, double speed, const LinkRateFunction
     write(recording_lines::formatViewChange(change, m_start, {}));
 }
 
-Result<std::string> RecordingWriter::serialize(RecordedResult result) const
+Result<std::string> RecordingWriter::serialize(const RecordedResult& result) const
 {
-    result.isTruncated = m_isFull;
-    if (m_isFull)
-        result.at = m_lastEventTime;
-    return redactRecording(m_out.snapshot(recording_lines::formatEnd(result, m_start)));
+    auto bytes = m_file.contents();
+    HALAB_TRY(bytes);
+    *bytes += m_out.snapshot(recording_lines::formatEnd(result, m_start));
+    return redactRecording(*bytes);
 }
 
 } // namespace halab::lab

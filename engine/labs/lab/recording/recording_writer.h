@@ -4,6 +4,7 @@
 
 #include "base/gzip_stream.h"
 #include "exercise/snapshot.h"
+#include "host/spill_buffer.h"
 #include "lab/evidence/evidence.h"
 #include "lab/recording/recording.h"
 
@@ -20,16 +21,7 @@ using LinkRateFunction = std::function<double(const LinkView&)>;
 
 class RecordingWriter {
 public:
-    /// Recording stops at this compressed size, although the run continues. The margin leaves space for the end line.
-    static constexpr std::size_t bytesMax = Recording::fileBytesMax - 4UL * 1024 * 1024;
-
-    /// Recording stops at this uncompressed size in bytes, estimated in the same way as when a recording is loaded. The
-    /// limit on the compressed size (`bytesMax`) is not enough, because repetitive text compresses to almost nothing.
-    static constexpr std::size_t memoryMax = 900UL * 1024 * 1024;
-
     explicit RecordingWriter(const RecordedLab& lab);
-
-    bool isFull() const { return m_isFull; }
 
     void add(const Event& event, bool isSecret);
     void add(const EvidenceFact& fact);
@@ -42,7 +34,7 @@ public:
     void addLinkRates(Time at, double speed, const LinkRateFunction& rateOf);
 
     /// Returns the bytes of the recording file, with secrets redacted. Returns an error if the redaction fails.
-    Result<std::string> serialize(RecordedResult result) const;
+    Result<std::string> serialize(const RecordedResult& result) const;
 
 private:
     /// A response body and its number in the recording.
@@ -61,10 +53,8 @@ private:
 
     Time m_start;
     GzipWriter m_out;
-    std::size_t m_estimatedMemory = 0;
-    bool m_isFull = false;
+    SpillBuffer m_file; ///< The output that was taken from `m_out`.
     bool m_isCluster; ///< True for a user's own cluster, which may contain secrets.
-    Time m_lastEventTime = zeroTime;
     std::size_t m_bodyCount = 0;
     std::map<RequestKey, Body> m_lastBodies;
     /// The request time and HTTP status of the last recorded API response, for each node and request path.

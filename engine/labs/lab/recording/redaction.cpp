@@ -98,9 +98,10 @@ Result<std::string> redactRecording(const std::string& bytes)
 {
     // The first pass only collects the secrets, because an event may contain a secret that is identified in a later
     // line.
+    const auto limits = recording_lines::lineLimits(bytes.size());
     InputLineRedactor inputs;
     bool needsRewrite = false;
-    HALAB_TRY(forEachGzipLine(bytes, recording_lines::lineLimits, [&](std::string_view text) {
+    HALAB_TRY(forEachGzipLine(bytes, limits, [&](std::string_view text) {
         const auto line = std::string(text) + "\n";
         needsRewrite = inputs.redactLine(line) != line || needsRewrite;
         return Status();
@@ -111,7 +112,7 @@ Result<std::string> redactRecording(const std::string& bytes)
     const auto secrets = inputs.secrets();
     const auto outputName = I18n::tr("the recording");
     GzipWriter out;
-    HALAB_TRY(forEachGzipLine(bytes, recording_lines::lineLimits, [&](std::string_view text) {
+    HALAB_TRY(forEachGzipLine(bytes, limits, [&](std::string_view text) {
         const auto line = secrets.replaceInJson(inputs.redactLine(std::string(text) + "\n"));
         out.append(line);
         return secrets.verifyAbsent(line, outputName);

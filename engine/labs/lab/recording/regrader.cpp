@@ -55,6 +55,7 @@ Result<std::unique_ptr<Regrader>> Regrader::create(const Recording& recording)
 Regrader::Regrader(const Recording& recording, Exercise exercise)
     : m_recording(recording)
     , m_exercise(std::move(exercise))
+    , m_nextEntry(recording.entries.begin())
     , m_now(recording.lab.startedAt)
 {
     const auto& lab = recording.lab;
@@ -71,11 +72,12 @@ Regrader::~Regrader() = default;
 
 bool Regrader::step()
 {
-    if (m_nextEntry >= m_recording.entries.size()) {
+    if (m_nextEntry == RecordedEntries::end()) {
         m_now = std::max(m_now, m_recording.result.at);
         return false;
     }
-    const auto& entry = m_recording.entries[m_nextEntry++];
+    const auto entry = *m_nextEntry; // a copy, because applying an entry can read ahead
+    ++m_nextEntry;
     std::visit([this](const auto& alternative) { apply(alternative); }, entry);
     return true;
 }
@@ -130,10 +132,10 @@ void Regrader::apply(const RecordedNodeConfig& fact)
 /// query results (EvidenceFact) between these events are applied immediately. Stops at any other kind of entry.
 void Regrader::readAhead(std::size_t eventCount)
 {
-    for (const auto& entries = m_recording.entries; eventCount > 0 && m_nextEntry < entries.size(); ++m_nextEntry) {
-        const auto& entry = entries[m_nextEntry];
+    for (; eventCount > 0 && m_nextEntry != RecordedEntries::end(); ++m_nextEntry) {
+        const auto& entry = *m_nextEntry;
         if (const auto* recorded = std::get_if<RecordedEvent>(&entry)) {
-            m_pendingEvents.push_back(recorded);
+            m_pendingEvents.push_back(*recorded);
             --eventCount;
         } else if (const auto* fact = std::get_if<EvidenceFact>(&entry)) {
             apply(*fact);
@@ -145,15 +147,19 @@ void Regrader::readAhead(std::size_t eventCount)
     }
 }
 
+void Regrader::applyNextPendingEvent()
+{
+    const auto recorded = std::move(m_pendingEvents.front());
+    m_pendingEvents.pop_front();
+    apply(recorded);
+}
+
 /// Applies the remaining recorded events that the Runner did not emit again during regrading. Then lets the replay's
 /// time advance again.
 void Regrader::flushPendingEvents()
 {
-    while (!m_pendingEvents.empty()) {
-        const auto* recorded = m_pendingEvents.front();
-        m_pendingEvents.pop_front();
-        apply(*recorded);
-    }
+    while (!m_pendingEvents.empty())
+        applyNextPendingEvent();
     m_isTimeFrozen = false;
 }
 
@@ -181,26 +187,23 @@ void Regrader::apply(const RunnerCommand& command)
 EventId Regrader::onRunnerEvent(std::string_view kind, const Fields& fields)
 {
     const auto found = std::ranges::find_if(m_pendingEvents,
-        [&](const RecordedEvent* recorded) { return isSameRunnerEvent(recorded->event, kind, fields); });
+        [&](const RecordedEvent& recorded) { return isSameRunnerEvent(recorded.event, kind, fields); });
     if (found == m_pendingEvents.end()) {
         ++m_guideRevision;
         return m_latestEvent;
     }
-    const auto* recorded = *found;
+    const auto recorded = std::move(*found);
     m_pendingEvents.erase(found);
-    apply(*recorded);
-    return recorded->event.id;
+    apply(recorded);
+    return recorded.event.id;
 }
 
 /// Replays the lab's setup by applying the pending recorded events that precede the labReady event. Returns true if
 /// labReady is among the pending events, which means that the lab became ready in this evaluation.
 bool Regrader::replaySetup()
 {
-    while (!m_pendingEvents.empty() && m_pendingEvents.front()->event.kind != kind::labReady) {
-        const auto* recorded = m_pendingEvents.front();
-        m_pendingEvents.pop_front();
-        apply(*recorded);
-    }
+    while (!m_pendingEvents.empty() && m_pendingEvents.front().event.kind != kind::labReady)
+        applyNextPendingEvent();
     return !m_pendingEvents.empty();
 }
 

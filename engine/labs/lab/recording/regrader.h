@@ -3,10 +3,10 @@
 // Grades a recorded run again from the file alone, without starting any node. The checks are evaluated at the recorded
 // moments with the recorded inputs, so the verdict is that of the original run on any computer and runtime.
 
+#include "exercise/node_linter.h"
 #include "lab/evidence/evidence.h"
 #include "lab/recording/recording.h"
 #include "lab/runner/runner.h"
-#include "lint/lab_linter.h"
 
 #include <deque>
 #include <map>
@@ -67,6 +67,7 @@ private:
     void apply(const ViewChange& change) { m_now = change.at; }
 
     void readAhead(std::size_t eventCount);
+    void applyNextPendingEvent();
     void flushPendingEvents();
     EventId onRunnerEvent(std::string_view kind, const Fields& fields);
     bool replaySetup();
@@ -74,15 +75,15 @@ private:
     const Recording& m_recording;
     /// The exercise being graded. Its nodes' files and flags are updated as the recording is replayed.
     Exercise m_exercise;
-    lint::NodeLintCache m_linted;
-    std::size_t m_nextEntry = 0;
+    NodeLintCache m_linted;
+    RecordedEntries::Iterator m_nextEntry;
     Time m_now;
     EventLog m_events;
     EventId m_latestEvent = 0;
     std::size_t m_guideRevision = 0;
     /// Recorded events that were read ahead and are not processed yet. They belong to the check evaluation or command
     /// that is being replayed.
-    std::deque<const RecordedEvent*> m_pendingEvents;
+    std::deque<RecordedEvent> m_pendingEvents;
     /// True while the lab time must not advance, because a recorded check evaluation or command is being replayed.
     bool m_isTimeFrozen = false;
     std::map<std::pair<EvidenceFact::Kind, std::string>, std::optional<std::string>> m_facts;

@@ -231,10 +231,7 @@ std::string formatViewChange(const ViewChange& change, Time start, const BodyNum
         writeSiteParts(out, "zones", change.site->zones);
     }
     if (!change.removedNodes.empty()) {
-        out.key("gone").beginArray();
-        for (const auto& name : change.removedNodes)
-            out.string(name);
-        out.endArray();
+        out.key("gone").stringArray(change.removedNodes);
     }
     if (!change.responses.empty()) {
         out.key("answers").beginArray();

@@ -1,12 +1,12 @@
 #include "lab/runner/challenge_tracker.h"
 
 #include "base/i18n.h"
-#include "base/ranges.h"
 #include "base/text.h"
 #include "cluster/nodes/faults.h"
 #include "exercise/vocabulary.h"
 #include "host/vocabulary.h"
 #include "lab/checks/judge.h"
+#include "tracking/event_fields.h"
 
 #include <algorithm>
 #include <numeric>
@@ -108,7 +108,7 @@ ChallengeTracker::ChallengeTracker(const Exercise& exercise)
 void ChallengeTracker::onEvent(const Event& event)
 {
     const auto isFromOutside = [&] {
-        const auto from = event.fieldText("from");
+        const auto from = field::from(event);
         return !from.empty() && !m_exercise->node(from);
     };
     if (event.kind == kind::move)
@@ -118,7 +118,7 @@ void ChallengeTracker::onEvent(const Event& event)
     else if (event.kind == kind::notificationReceived && isFromOutside())
         lose(I18n::tr("A notification that is sent by hand does not count in a challenge."));
     else if (event.kind == kind::silenceCreated || event.kind == kind::silenceUpdated ||
-        (event.kind == kind::silenceExpired && event.fieldText("by") == "api"))
+        (event.kind == kind::silenceExpired && field::isByApi(event)))
         noteSilence(event);
 }
 
@@ -146,7 +146,7 @@ void ChallengeTracker::noteSilence(const Event& event)
 {
     const auto createsThisSilence = [&](const Action& action) {
         return action.kind == Action::Kind::SilenceCreate && !action.comment.empty() &&
-            action.comment == event.fieldText("comment") && event.fieldText("created_by") == "lab";
+            action.comment == field::comment(event) && field::createdBy(event) == "lab";
     };
     if (event.kind == kind::silenceCreated && std::ranges::any_of(m_exercise->steps.front().play, createsThisSilence))
         return;

@@ -2,6 +2,7 @@
 
 #include "cluster/nodes/faults.h"
 #include "host/vocabulary.h"
+#include "tracking/event_fields.h"
 
 #include <algorithm>
 #include <map>
@@ -38,20 +39,19 @@ bool isOnMachineOrZone(
 
 bool matchesLinkCommand(const Event& event, const LabCommand& command, const Evidence& evidence)
 {
-    const auto matchesEnds = [&](const char* from, const char* to) {
-        return wasNamed(event.fieldText(from), command.node, event, evidence) &&
-            wasNamed(event.fieldText(to), command.otherNode, event, evidence);
+    const auto matchesEnds = [&](const std::string& from, const std::string& to) {
+        return wasNamed(from, command.node, event, evidence) && wasNamed(to, command.otherNode, event, evidence);
     };
-    const bool restoresLink = event.fieldText("state") == "healthy";
+    const bool restoresLink = field::state(event) == "healthy";
     const FaultDefinition& fault = *faultNamed(command.fault);
     return (fault.target == FaultDefinition::Target::Link || restoresLink == fault.undoesAnother()) &&
-        (matchesEnds("from", "to") || matchesEnds("to", "from"));
+        (matchesEnds(field::from(event), field::to(event)) || matchesEnds(field::to(event), field::from(event)));
 }
 
 bool actionProducesEvent(const Action& action, const Event& event, const Evidence& evidence)
 {
     if (action.kind == Action::Kind::Answer)
-        return event.kind == kind::answerGiven && event.fieldText("id") == action.id;
+        return event.kind == kind::answerGiven && field::id(event) == action.id;
     if (action.kind == Action::Kind::SilenceCreate)
         return event.kind == kind::silenceCreated;
     const auto* fault = action.kind == Action::Kind::Fault ? faultNamed(action.command.fault) : nullptr;
@@ -78,7 +78,7 @@ const Event* findUndoingCommand(const Event& command, const Evidence& evidence)
     for (const auto* eventKind : {kind::nodeStarted, kind::nodeStopping, kind::nodeKilled, kind::nodePaused,
              kind::nodeResumed, kind::linkChanged, kind::fault}) {
         const auto* found = evidence.events().first(eventKind, command.id + 1,
-            [&](const Event& event) { return undoesCommand(event, command) && event.fieldText("by") == "student"; });
+            [&](const Event& event) { return undoesCommand(event, command) && field::isByStudent(event); });
         if (found && (!out || found->id < out->id))
             out = found;
     }
@@ -92,7 +92,7 @@ const Event* findRepeatedAnchor(const Step& step, EventId anchor, const Evidence
     const auto* first = firstFit(*step.anchor, anchor, evidence);
     const auto* undo = first && first->id == anchor ? findUndoingCommand(*first, evidence) : nullptr;
     const auto* second = undo ? firstFit(*step.anchor, undo->id + 1, evidence) : nullptr;
-    if (!second || second->fieldText("by") != "student")
+    if (!second || !field::isByStudent(*second))
         return nullptr;
     const auto produces = [&evidence](const Event& event) {
         return [&](const Action& action) { return actionProducesEvent(action, event, evidence); };
@@ -105,7 +105,7 @@ const Event* findRepeatedAnchor(const Step& step, EventId anchor, const Evidence
 
 bool isStudentAction(const Event& event)
 {
-    const auto actor = event.fieldText("by");
+    const auto actor = field::actor(event);
     return actor == "student" || actor == "api";
 }
 
@@ -139,13 +139,14 @@ bool undoesCommand(const Event& event, const Event& earlier)
         {kind::flagsChanged, {kind::nodeStarted}}, {kind::nodePaused, {kind::nodeResumed, kind::nodeKilled}},
         {kind::nodeStarted, {kind::nodeStopping, kind::nodeKilled, kind::nodePaused, kind::nodeFailed}},
         {kind::nodeResumed, {kind::nodeStopping, kind::nodeKilled, kind::nodePaused}}};
-    const auto hasSameField = [&](const char* field) { return event.fieldText(field) == earlier.fieldText(field); };
     if (event.kind == kind::linkChanged)
-        return earlier.kind == event.kind && hasSameField("from") && hasSameField("to") && !hasSameField("state");
+        return earlier.kind == event.kind && field::from.isEqualIn(event, earlier) &&
+            field::to.isEqualIn(event, earlier) && !field::state.isEqualIn(event, earlier);
     if (event.kind == kind::fault)
         return undoes(event, earlier);
     if (event.kind == kind::silenceExpired)
-        return (earlier.kind == kind::silenceCreated || earlier.kind == kind::silenceMerged) && hasSameField("id");
+        return (earlier.kind == kind::silenceCreated || earlier.kind == kind::silenceMerged) &&
+            field::id.isEqualIn(event, earlier);
     const auto ends = endedBy.find(earlier.kind);
     return ends != endedBy.end() && event.node == earlier.node &&
         std::ranges::find(ends->second, event.kind) != ends->second.end();

@@ -10,6 +10,7 @@
 #include "host/vocabulary.h"
 #include "lab/checks/judge.h"
 #include "lab/words/incident_words.h"
+#include "tracking/event_fields.h"
 
 #include <algorithm>
 #include <iterator>
@@ -30,9 +31,9 @@ std::string findPager(const Step& step)
 
 std::string findFirstAnswer(const std::string& question, const Evidence& evidence)
 {
-    const auto* given = evidence.events().first(
-        kind::answerGiven, 0, [&](const Event& event) { return event.fieldText("id") == question; });
-    return given != nullptr ? given->fieldText("value") : std::string();
+    const auto* given =
+        evidence.events().first(kind::answerGiven, 0, [&](const Event& event) { return field::id(event) == question; });
+    return given != nullptr ? field::value(*given) : std::string();
 }
 
 std::string describeAnswers(const IncidentReport& report, const Evidence& evidence)
@@ -206,8 +207,8 @@ OutageRecord recordOutage(const Evidence& evidence, EventId since, EventId until
     for (auto event = std::ranges::lower_bound(received, start->id, {}, &Event::id);
          event != received.end() && event->id < until && out.messages.size() < pagerMessagesMax; ++event)
         if (event->node == pager)
-            out.messages.push_back({.alertName = event->fieldText("alertname"),
-                .isResolved = event->fieldText("status") == "resolved",
+            out.messages.push_back({.alertName = field::alertName(*event),
+                .isResolved = field::isResolved(*event),
                 .after = event->at - start->at});
     return out;
 }

@@ -5,6 +5,7 @@
 #include "host/vocabulary.h"
 #include "lab/evidence/node_availability.h"
 #include "lab/words/event_text.h"
+#include "tracking/event_fields.h"
 
 #include <algorithm>
 #include <map>
@@ -16,7 +17,7 @@ namespace {
 
 bool isUnexpectedStudentCommand(const Event* command, const IsExpectedCommand& isExpected)
 {
-    return command && command->fieldText("by") == "student" && !isExpected(*command);
+    return command && field::isByStudent(*command) && !isExpected(*command);
 }
 
 /// Returns the event that stopped, killed or paused `node`, or nullptr if it is in none of these states.
@@ -39,10 +40,10 @@ std::map<LinkEnds, std::vector<const Event*>> activeLinkCuts(const Evidence& evi
     std::map<LinkEnds, const Event*> newest;
     for (const auto& event : evidence.events().of(kind::linkChanged))
         if (!event.field("place"))
-            newest[{event.fieldText("from"), event.fieldText("to")}] = &event;
+            newest[{field::from(event), field::to(event)}] = &event;
     std::map<LinkEnds, std::vector<const Event*>> out;
     for (const auto& [ends, event] : newest) {
-        if (event->fieldText("state") == "cut" || event->field("blocked"))
+        if (field::state(*event) == "cut" || event->field("blocked"))
             out[std::minmax(ends.first, ends.second)].push_back(event);
     }
     return out;
@@ -122,8 +123,8 @@ std::vector<Obstacle> findLeftoverFaults(const Evidence& evidence, const IsExpec
                 cuts, [&](const Event* command) { return isUnexpectedStudentCommand(command, isExpected); }))
             continue;
         const Event& cut = *cuts.front();
-        const auto text = cut.fieldText("state") == "cut" ? I18n::tr("The link between %1 and %2 is cut")
-                                                          : I18n::tr("The link between %1 and %2 is closed for %3");
+        const auto text = field::state(cut) == "cut" ? I18n::tr("The link between %1 and %2 is cut")
+                                                     : I18n::tr("The link between %1 and %2 is closed for %3");
         const auto state = formatText(text, {ends.first, ends.second, cut.fieldText("blocked")});
         out.push_back({.text = unrequestedFaultText(state),
             .node = ends.first,

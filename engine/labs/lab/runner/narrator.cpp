@@ -5,6 +5,7 @@
 #include "lab/checks/judge.h"
 #include "lab/runner/expected_commands.h"
 #include "lab/words/event_captions.h"
+#include "tracking/event_fields.h"
 
 #include <algorithm>
 #include <array>
@@ -17,35 +18,35 @@ namespace {
 /// Says that an event of the kind `end` ends the state that an event of the kind `begin` reported.
 struct StateEnd {
     std::string_view begin, end;
-    std::string_view sharedField = {}; ///< A field in which both events must agree. May be empty.
+    tracking::TextField sharedField = {}; ///< A field in which both events must agree, if any.
     bool isOnAnyNode = false;
 };
 
 constexpr auto stateEnds = std::to_array<StateEnd>({
-    {kind::targetDown, kind::targetUp, "instance"},
-    {kind::targetDown, kind::alertFiring, "instance"},
-    {kind::alertPending, kind::alertFiring, "fingerprint"},
-    {kind::alertPending, kind::alertDropped, "fingerprint"},
-    {kind::alertFiring, kind::alertResolved, "fingerprint"},
-    {kind::alertPost, kind::alertResolved, "alertname"},
-    {kind::alertResolved, kind::alertPending, "fingerprint"},
-    {kind::alertResolved, kind::alertFiring, "fingerprint"},
+    {kind::targetDown, kind::targetUp, field::instance},
+    {kind::targetDown, kind::alertFiring, field::instance},
+    {kind::alertPending, kind::alertFiring, field::fingerprint},
+    {kind::alertPending, kind::alertDropped, field::fingerprint},
+    {kind::alertFiring, kind::alertResolved, field::fingerprint},
+    {kind::alertPost, kind::alertResolved, field::alertName},
+    {kind::alertResolved, kind::alertPending, field::fingerprint},
+    {kind::alertResolved, kind::alertFiring, field::fingerprint},
     {kind::requestForwarded, kind::requestForwarded},
-    {kind::groupCreated, kind::groupFlush, "group"},
-    {kind::notifyWait, kind::notificationSend, "group"},
-    {kind::notifyWait, kind::decision, "group"},
-    {kind::decision, kind::notificationSend, "group"},
-    {kind::notificationFailed, kind::notificationSent, "group"},
+    {kind::groupCreated, kind::groupFlush, field::group},
+    {kind::notifyWait, kind::notificationSend, field::group},
+    {kind::notifyWait, kind::decision, field::group},
+    {kind::decision, kind::notificationSend, field::group},
+    {kind::notificationFailed, kind::notificationSent, field::group},
     {kind::notificationReceived, kind::notificationReceived},
     {kind::linkChanged, kind::memberFailed, {}, true},
     {kind::memberJoined, kind::memberFailed, {}, true},
     {kind::memberJoined, kind::memberLeft, {}, true},
-    {kind::memberFailed, kind::memberJoined, "member"},
-    {kind::memberLeft, kind::memberJoined, "member"},
+    {kind::memberFailed, kind::memberJoined, field::member},
+    {kind::memberLeft, kind::memberJoined, field::member},
     {kind::nodeStopping, kind::nodeStopped},
     {kind::nodeResumed, kind::nflogMerged},
-    {kind::remoteWriteStuck, kind::remoteWriteResumed, "to"},
-    {kind::remoteWriteResumed, kind::remoteWriteStuck, "to"},
+    {kind::remoteWriteStuck, kind::remoteWriteResumed, field::to},
+    {kind::remoteWriteResumed, kind::remoteWriteStuck, field::to},
     {kind::podPending, kind::podScheduled},
     {kind::evictionRefused, kind::podEvicted},
 });
@@ -54,7 +55,7 @@ bool endsReportedState(const Event& event, const Event& earlier)
 {
     return std::ranges::any_of(stateEnds, [&](const StateEnd& row) {
         return row.begin == earlier.kind && row.end == event.kind && (row.isOnAnyNode || event.node == earlier.node) &&
-            event.fieldText(row.sharedField) == earlier.fieldText(row.sharedField);
+            row.sharedField.isEqualIn(event, earlier);
     });
 }
 
@@ -72,7 +73,7 @@ bool takesDownNode(const Event& event, const Event& earlier)
 {
     const bool goesDown =
         event.kind == kind::nodeStopping || event.kind == kind::nodeKilled || event.kind == kind::nodePaused;
-    return goesDown && event.node == earlier.node && event.fieldText("by") == "student";
+    return goesDown && event.node == earlier.node && field::isByStudent(event);
 }
 
 /// Returns true if a caption that began with `earlier` must end at `event`.
@@ -98,7 +99,7 @@ Narrator::Narrator(const std::vector<Narration>& lines)
 
 const Narration* Narrator::onEvent(const Event& event, Evidence& evidence, const std::function<bool()>& isOffPath)
 {
-    if (event.fieldText("by") == "student") {
+    if (field::isByStudent(event)) {
         m_hasStudentActed = true;
         m_shownTopics.clear();
     }
@@ -111,7 +112,7 @@ const Narration* Narrator::onEvent(const Event& event, Evidence& evidence, const
             continue;
         if (line.when && line.when->evaluate({}, evidence).truth != Truth::True)
             continue;
-        auto sentence = fillPlaceholders(line.say, {{"from", event.fieldText("from")}}, evidence);
+        auto sentence = fillPlaceholders(line.say, {{"from", field::from(event)}}, evidence);
         if (!sentence.isComplete)
             continue; // it was written for another situation
         m_wasSaid[i] = true;

@@ -27,10 +27,11 @@ Time alertEndsAt(const PostedAlert& alert, Time begin, Time now)
 std::string alertRequestBody(const PostedAlert& alert, Time begin, Time now)
 {
     json::Writer body;
-    body.beginArray().beginObject().key("labels").beginObject();
-    for (const auto& [name, value] : alert.labels)
-        body.field(name, value);
-    body.endObject().field("startsAt", formatRfc3339Milli(begin - alert.age));
+    body.beginArray()
+        .beginObject()
+        .key("labels")
+        .objectOf(alert.labels)
+        .field("startsAt", formatRfc3339Milli(begin - alert.age));
     if (const auto end = alertEndsAt(alert, begin, now); end != Time::max())
         body.field("endsAt", formatRfc3339Milli(end));
     body.endObject().endArray();

@@ -1,6 +1,5 @@
 #include "lab/runner/prediction_outcomes.h"
 
-#include "base/ranges.h"
 #include "exercise/exercise.h"
 #include "exercise/question.h"
 #include "lab/evidence/given_answers.h"
@@ -38,7 +37,9 @@ bool continuesPredictedCount(const Exercise& exercise, std::size_t step)
 {
     const auto boundary = exercise.steps.begin() + static_cast<std::ptrdiff_t>(step);
     const auto spansBoundary = [&](const Question* question) {
-        const auto isCounted = [&](const Check& check) { return containsValue(question->outcome.checks, check.id); };
+        const auto isCounted = [&](const Check& check) {
+            return std::ranges::contains(question->outcome.checks, check.id);
+        };
         const auto counts = [&](const Step& candidate) { return std::ranges::any_of(candidate.checks, isCounted); };
         return question->outcome.kind == PredictionOutcome::Kind::Count &&
             std::any_of(exercise.steps.begin(), boundary, counts) &&
@@ -55,7 +56,7 @@ bool startsPredictedCount(const Exercise& exercise, std::size_t step)
     const auto countsStep = [&](const Question* question) {
         return question->outcome.kind == PredictionOutcome::Kind::Count &&
             std::ranges::any_of(exercise.steps[step].checks,
-                [&](const Check& check) { return containsValue(question->outcome.checks, check.id); });
+                [&](const Check& check) { return std::ranges::contains(question->outcome.checks, check.id); });
     };
     const auto predicts = [&](const Step& earlier) {
         return std::ranges::any_of(earlier.checks,

@@ -5,6 +5,7 @@
 #include "explain/history/trace.h"
 #include "host/vocabulary.h"
 #include "lab/predicates/notification.h"
+#include "tracking/event_fields.h"
 
 #include <algorithm>
 #include <array>
@@ -34,7 +35,7 @@ std::vector<const Event*> countedNotifications(const std::vector<const Judge*>& 
 /// Returns true if `event` is on the sender of the notification `arrival` and concerns the same group.
 bool isSameSenderAndGroup(const Event& event, const Event& arrival)
 {
-    return event.node == arrival.fieldText("from") && event.fieldText("group") == arrival.fieldText("group");
+    return event.node == field::from(arrival) && field::group(event) == field::group(arrival);
 }
 
 /// Returns the peer wait that preceded the notification `arrival`, or nullptr if its sender did not wait.
@@ -56,9 +57,9 @@ std::string explainDuplicate(const Event& duplicate, const EventLog& events)
     for (const std::string_view kind : explain::traceKinds())
         trace.insert(trace.end(), events.of(kind).begin(), events.of(kind).end());
     std::ranges::sort(trace, {}, &Event::id);
-    const auto sender = duplicate.fieldText("from");
+    const auto sender = field::from(duplicate);
     const auto cause = explain::findNotificationCause(trace, sender, duplicate.at,
-        [&](const explain::NotificationTarget& target) { return target.group == duplicate.fieldText("group"); });
+        [&](const explain::NotificationTarget& target) { return target.group == field::group(duplicate); });
     if (!cause || std::ranges::find(missedEntryCauses, cause->name) == missedEntryCauses.end())
         return {};
     const auto text = formatText(I18n::tr("%1 found no entry from %2 in its notification log, so it notified, too."),
@@ -69,8 +70,8 @@ std::string explainDuplicate(const Event& duplicate, const EventLog& events)
 std::string explainSingleNotification(const Event& notification, const EventLog& events)
 {
     const auto* deduplication = events.first(kind::decision, notification.id, [&](const Event& event) {
-        return event.reason == reason::deduplicated && event.node != notification.fieldText("from") &&
-            event.fieldText("group") == notification.fieldText("group");
+        return event.reason == reason::deduplicated && event.node != field::from(notification) &&
+            field::group(event) == field::group(notification);
     });
     return deduplication ? formatText(I18n::tr("%1 found this notification in its notification log, so it sent none."),
                                {deduplication->node})
@@ -82,9 +83,8 @@ std::string explainNotificationGap(const Event& first, const Event& duplicate, c
     const auto* wait = findPeerWaitBefore(duplicate, events);
     if (!wait || findPeerWaitBefore(first, events))
         return {};
-    const auto waited = std::chrono::duration_cast<Duration>(std::chrono::duration<double>(wait->fieldNumber("wait")));
     return formatText(I18n::tr("%1 sent at once, and %2 first waited %3 for its turn."),
-        {first.fieldText("from"), wait->node, formatHumanDuration(waited)});
+        {field::from(first), wait->node, formatHumanDuration(field::wait(*wait))});
 }
 
 std::string explainFromTrace(

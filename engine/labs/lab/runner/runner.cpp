@@ -3,6 +3,7 @@
 #include "exercise/incident_report.h"
 #include "host/vocabulary.h"
 #include "lab/runner/expected_commands.h"
+#include "tracking/event_fields.h"
 
 #include <algorithm>
 #include <ranges>
@@ -387,7 +388,7 @@ std::optional<std::string> Runner::role(const std::string& name) const
     if (name == "holder")
         return holder();
     if (const auto& elections = m_evidence.events().of(kind::replicaElected); name == "elected" && !elections.empty())
-        return elections.back().fieldText("from");
+        return field::from(elections.back());
     if (m_stopped.empty())
         return std::nullopt;
     if (name == "stopped")
@@ -395,12 +396,12 @@ std::optional<std::string> Runner::role(const std::string& name) const
     if (name == "survivor")
         return otherThan(m_stopped);
     const auto* first = m_evidence.events().first(kind::notificationReceived, m_stoppedEvent,
-        [](const Event& e) { return e.fieldText("status") == "firing"; });
+        [](const Event& e) { return field::isFiring(e); });
     if (!first)
         return std::nullopt;
     if (name == "sender")
-        return first->fieldText("from");
-    return name == "not-sender" ? otherThan(first->fieldText("from")) : std::nullopt;
+        return field::from(*first);
+    return name == "not-sender" ? otherThan(field::from(*first)) : std::nullopt;
 }
 
 } // namespace halab::lab

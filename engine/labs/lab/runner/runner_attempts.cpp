@@ -6,6 +6,7 @@
 #include "lab/runner/leftovers.h"
 #include "lab/runner/runner.h"
 #include "lab/runner/time_breakdown.h"
+#include "tracking/event_fields.h"
 
 #include <algorithm>
 
@@ -170,9 +171,8 @@ void Runner::forgetStopTakenBack(std::size_t index)
     const bool isStop = kind == kind::nodeStopping || kind == kind::nodeStopped || kind == kind::nodeKilled;
     if (!isStop || m_moves || progress.state == StepState::Skipped || attempt.phase() != StepAttempt::Phase::Running)
         return;
-    const auto* start = m_evidence.events().first(kind::nodeStarted, attempt.anchor().event, [&](const Event& event) {
-        return event.node == attempt.anchorNode() && event.fieldText("by") != "kubernetes";
-    });
+    const auto* start = m_evidence.events().first(kind::nodeStarted, attempt.anchor().event,
+        [&](const Event& event) { return event.node == attempt.anchorNode() && field::actor(event) != "kubernetes"; });
     const auto hasResult = [](const Judge& judge) {
         return !judge.check().guard && (judge.verdict() == ExerciseVerdict::Pass || judge.isRightSoFar());
     };

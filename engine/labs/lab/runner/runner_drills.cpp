@@ -4,6 +4,7 @@
 #include "host/vocabulary.h"
 #include "lab/predicates/drill.h"
 #include "lab/runner/runner.h"
+#include "tracking/event_fields.h"
 
 #include <algorithm>
 
@@ -22,7 +23,7 @@ void Runner::noteTrial(const Event& event)
         progress.trials.clear();
     else if (event.kind == kind::drillTrial &&
         findCurrentDrill(m_try ? m_try->start() : progress.seenSince, m_evidence))
-        progress.trials.push_back({.title = event.fieldText("title"), .finding = event.fieldText("finding")});
+        progress.trials.push_back({.title = field::title(event), .finding = event.fieldText("finding")});
 }
 
 /// Returns the anchor of a check that needs a drill. It is set once all other checks of the current step have passed,

@@ -8,6 +8,7 @@
 #include "lab/runner/expected_commands.h"
 #include "lab/runner/leftovers.h"
 #include "lab/runner/runner.h"
+#include "tracking/event_fields.h"
 
 #include <algorithm>
 #include <iterator>
@@ -75,7 +76,7 @@ bool Runner::isOffPath() const
     if (const auto& stops = m_evidence.events().of(kind::nodeStopping); !stops.empty()) {
         auto stop = stops.back();
         stop.kind = kind::nodeStopped;
-        if (m_evidence.state(stop.node) == NodeState::Stopping && stop.fieldText("by") == "student" && !isWanted(stop))
+        if (m_evidence.state(stop.node) == NodeState::Stopping && field::isByStudent(stop) && !isWanted(stop))
             return true;
     }
     return !findLeftoverFaults(m_evidence, [this](const Event& command) { return isWanted(command); }).empty();

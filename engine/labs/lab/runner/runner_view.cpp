@@ -7,9 +7,9 @@
 #include "host/vocabulary.h"
 #include "lab/evidence/given_answers.h"
 #include "exercise/vocabulary.h"
-#include "lint/lab_linter.h"
 #include "lab/runner/step_forms.h"
 #include "lab/runner/step_stage.h"
+#include "tracking/event_fields.h"
 
 #include <algorithm>
 #include <iterator>
@@ -28,13 +28,13 @@ std::vector<std::string> shuffled(std::vector<std::string> choices, const std::s
 
 GuideQuestionView questionView(const Question& question, const std::string& name, const Evidence& evidence)
 {
-    const auto* given = evidence.events().last("answer", [&](const Event& e) { return e.fieldText("id") == question.id; });
+    const auto* given = evidence.events().last("answer", [&](const Event& e) { return field::id(e) == question.id; });
     GuideQuestionView out{.id = question.id,
         .prompt = fillText(question.prompt, {}, evidence),
         .choices = question.choiceLocations.empty() ? shuffled(question.choices, question.id, evidence.seed()) : question.choices,
         .min = question.min,
         .max = question.max,
-        .answer = given ? given->fieldText("value") : std::string(),
+        .answer = given ? field::value(*given) : std::string(),
         .name = name,
         .isTime = question.outcome.kind == PredictionOutcome::Kind::Time || question.outcome.kind == PredictionOutcome::Kind::Interval};
     for (const auto& choice : question.choices) {
@@ -55,9 +55,9 @@ GuideQuestionView questionView(const Question& question, const std::string& name
     };
     out.feedback = feedbackOn(out.answer);
     for (const auto& event : evidence.events().of(kind::answerGiven)) {
-        if (event.fieldText("id") != question.id)
+        if (field::id(event) != question.id)
             continue;
-        const auto choice = event.fieldText("value");
+        const auto choice = field::value(event);
         if (out.firstAnswer.empty())
             out.firstAnswer = choice;
         if (question.requiresAllCorrect && &event != given)
@@ -181,6 +181,7 @@ StepView Runner::stepView(std::size_t index) const
     out.productionCommand = fillText(progress.step->production, {}, m_evidence);
     out.tryCommand = fillText(progress.step->tryCommand, {}, m_evidence);
     out.tryLook = fillMarkdown(progress.step->tryLook, m_evidence);
+    out.browser.text = fillMarkdown(progress.step->browser.text, m_evidence);
     if (const auto& slider = progress.step->slider; slider && runsOn(m_exercise.runtimes, "simulated"))
         out.slider = {.title = fillText(slider->fork.title, {}, m_evidence),
             .description = fillText(slider->fork.say, {}, m_evidence),
@@ -296,7 +297,7 @@ GuideView Runner::view() const
     if (m_finished) {
         out.finishText = finishText();
         for (const auto& fork : m_exercise.forks)
-            out.forks.push_back({.title = fillText(fork.title, {}, m_evidence), .description = fillText(fork.say, {}, m_evidence), .stepId = fork.from});
+            out.forks.push_back({.title = fillText(fork.title, {}, m_evidence), .description = fillText(fork.say, {}, m_evidence)});
     }
     if (m_isSettled && !m_ready)
         out.waitingFor = I18n::tr("the first step begins", "waits until");

@@ -44,8 +44,8 @@ std::string titleOf(const Runner& runner, const std::string& check)
 
 bool isUp(const Snapshot& snapshot, const std::string& node)
 {
-    const auto found = std::ranges::find(snapshot.nodes, node, &NodeView::name);
-    return found != snapshot.nodes.end() &&
+    const auto* found = snapshot.node(node);
+    return found != nullptr &&
         (found->state == NodeState::Starting || found->state == NodeState::Settling ||
             found->state == NodeState::Running);
 }

@@ -3,6 +3,7 @@
 #include "base/i18n.h"
 #include "host/vocabulary.h"
 #include "lab/words/event_text.h"
+#include "tracking/event_fields.h"
 
 #include <algorithm>
 #include <utility>
@@ -41,7 +42,7 @@ void StepLog::onEvent(const Event& event, int solvedStep, bool isSolving)
     if (!command)
         return;
     // Silence and answer events do not name their actor.
-    const auto by = event.fieldText("by");
+    const auto by = field::actor(event);
     const bool isByLab = solvedStep >= 0 && (by == "solve" || (isSolving && by != "student"));
     if (!isByLab) {
         const bool isAnswer = event.kind == kind::answerGiven;

@@ -1,11 +1,11 @@
 #include "lab/runner/time_breakdown.h"
 
 #include "base/i18n.h"
-#include "explain/delivery_tracker.h"
-#include "explain/evidence.h"
 #include "host/vocabulary.h"
 #include "lab/predicates/notification.h"
 #include "lab/words/event_text.h"
+#include "tracking/delivery_tracker.h"
+#include "tracking/event_fields.h"
 
 #include <algorithm>
 #include <map>
@@ -50,7 +50,7 @@ const Event* matchedNotification(const Judge& judge, Evidence& evidence)
 /// no such event.
 const Event* findTargetCommand(const Event& targetEvent, bool resolved, Evidence& evidence)
 {
-    const auto node = hostOf(targetEvent.fieldText("instance"));
+    const auto node = hostOf(field::instance(targetEvent));
     const auto isEarlierOnNode = [&](const Event& event) { return event.id < targetEvent.id && event.node == node; };
     if (resolved)
         return evidence.events().last(kind::nodeStarted, isEarlierOnNode);
@@ -81,16 +81,16 @@ void addAlertStages(const Judge& judge, const NotificationPredicate& predicate, 
     if (!stateChange)
         return;
     const auto* received = events.first(kind::alertReceived, stateChange->id, [&](const Event& event) {
-        return event.node == flush.node && (event.fieldText("status") == "resolved") == resolved && matchesAlert(event);
+        return event.node == flush.node && (field::isResolved(event)) == resolved && matchesAlert(event);
     });
     if (received) {
         // With several Prometheus servers, use the one whose alert arrived.
         const auto* senderChange = events.first(change, since, [&](const Event& event) {
-            return event.id < received->id && event.node == received->fieldText("from") && matchesAlert(event);
+            return event.id < received->id && event.node == field::from(*received) && matchesAlert(event);
         });
         stateChange = senderChange ? senderChange : stateChange;
         const auto isLoss = [&](const Event& event) {
-            const auto to = event.fieldText("to");
+            const auto to = field::to(event);
             return event.id < received->id && event.node == stateChange->node && (to.empty() || to == flush.node);
         };
         const bool wasLost = events.first(kind::alertLost, stateChange->id, isLoss) != nullptr ||
@@ -102,7 +102,7 @@ void addAlertStages(const Judge& judge, const NotificationPredicate& predicate, 
     const auto* evaluation = stateChange;
     const auto* pending = resolved ? nullptr : events.last(kind::alertPending, [&](const Event& event) {
         return event.id < stateChange->id && event.node == stateChange->node &&
-            event.fieldText("fingerprint") == stateChange->fieldText("fingerprint");
+            field::fingerprint(event) == field::fingerprint(*stateChange);
     });
     if (pending) { // a rule without "for" fires at once
         out.push_back({stateChange, I18n::trNoop("pending"), "pending"});
@@ -113,7 +113,7 @@ void addAlertStages(const Judge& judge, const NotificationPredicate& predicate, 
     out.push_back({evaluation, I18n::trNoop("evaluation"), "pending"});
     const auto* targetEvent = events.last(resolved ? kind::targetUp : kind::targetDown, [&](const Event& event) {
         return event.id < evaluation->id && event.node == stateChange->node &&
-            event.fieldText("instance") == stateChange->fieldText("instance");
+            field::instance(event) == field::instance(*stateChange);
     });
     if (!targetEvent || targetEvent->id < since)
         return;
@@ -125,17 +125,17 @@ void addAlertStages(const Judge& judge, const NotificationPredicate& predicate, 
 
 /// Returns the state of the sender's alert group when the notification `arrival` was received, or std::nullopt if no
 /// flush is known.
-std::optional<explain::GroupDeliveryState> senderGroupState(const Event& arrival, const EventLog& events)
+std::optional<tracking::GroupDeliveryState> senderGroupState(const Event& arrival, const EventLog& events)
 {
-    const auto sender = arrival.fieldText("from"), group = arrival.fieldText("group");
+    const auto sender = field::from(arrival), group = field::group(arrival);
     std::map<EventId, const Event*> groupEvents;
     for (const char* kind : {kind::groupCreated, kind::groupFlush, kind::notifyWait, kind::notificationSend,
              kind::notificationSent, kind::notificationFailed, kind::decision})
         for (const auto& event : events.of(kind))
-            if (event.id < arrival.id && event.node == sender && event.fieldText("group") == group)
+            if (event.id < arrival.id && event.node == sender && field::group(event) == group)
                 groupEvents.emplace(event.id, &event);
-    explain::DeliveryTracker deliveries;
-    const explain::GroupDeliveryState* flushed = nullptr;
+    tracking::DeliveryTracker deliveries;
+    const tracking::GroupDeliveryState* flushed = nullptr;
     for (const auto& [id, event] : groupEvents)
         if (const auto affected = deliveries.onEvent(*event); event->kind == kind::groupFlush)
             flushed = affected.group;
@@ -147,7 +147,7 @@ std::optional<explain::GroupDeliveryState> senderGroupState(const Event& arrival
 /// Appends the stages of a notification's latency between the group flush and `arrival` at the receiver, latest first.
 /// Examples are the peer wait and failed attempts.
 void addDeliveryStages(
-    const explain::GroupDeliveryState& group, const Event& arrival, const EventLog& events, std::vector<StageEnd>& out)
+    const tracking::GroupDeliveryState& group, const Event& arrival, const EventLog& events, std::vector<StageEnd>& out)
 {
     out.push_back({&arrival, I18n::trNoop("delivery"), "notification"});
     for (const auto& [integration, delivery] : group.deliveries) {
@@ -160,7 +160,7 @@ void addDeliveryStages(
             out.push_back({&attempts.front()->begin, I18n::trNoop("wait for the peer"), "gossip"});
     }
     // A real Alertmanager does not report when its peer wait ends.
-    if (out.size() == 1 && group.flush->field(explain::sourceField))
+    if (out.size() == 1 && field::source.isIn(*group.flush))
         out.back().label = I18n::trNoop("from the flush to the receiver");
     const auto* settled = events.last(kind::clusterSettled, [&](const Event& event) {
         return event.id > group.flush->id && event.id < arrival.id && event.node == group.flush->node;
@@ -171,7 +171,7 @@ void addDeliveryStages(
 
 /// Returns the label for one phase of a notification's delay. The phase ends at `earlier`, the alert group's previous
 /// flush. The label says either how the time was spent ("group wait") or why that flush did not notify ("while muted").
-const char* earlierFlushLabel(const explain::GroupDeliveryState& earlier, const explain::GroupDeliveryState& group)
+const char* earlierFlushLabel(const tracking::GroupDeliveryState& earlier, const tracking::GroupDeliveryState& group)
 {
     for (const auto& [integration, delivery] : earlier.deliveries) {
         if (std::ranges::any_of(delivery.attempts, [](const auto& attempt) { return attempt->isFailed(); }))
@@ -182,9 +182,9 @@ const char* earlierFlushLabel(const explain::GroupDeliveryState& earlier, const 
             return I18n::trNoop("while muted");
     }
     const auto& created = earlier.created;
-    if (created && seconds(earlier.flush->at - created->at) < created->fieldNumber("group_wait") + 0.1)
+    if (created && earlier.flush->at - created->at < field::groupWait(*created) + milliseconds{100})
         return I18n::trNoop("group wait");
-    const bool hasEnded = earlier.flush->fieldInteger("firing") > 0 && group.flush->fieldInteger("firing") == 0;
+    const bool hasEnded = field::firing(*earlier.flush) > 0 && field::firing(*group.flush) == 0;
     if (hasEnded)
         return I18n::trNoop("until the last firing flush");
     const bool wasNothingDue = std::ranges::any_of(earlier.deliveries, [](const auto& entry) {
@@ -197,7 +197,7 @@ const char* earlierFlushLabel(const explain::GroupDeliveryState& earlier, const 
 /// Appends the stages in which the alert group waited, latest first. A new group waits for group_wait after its
 /// creation. An existing group waits for group_interval after its previous flush. The measurement starts
 /// at the event `since`.
-void addGroupStages(const explain::GroupDeliveryState& group, EventId since, std::vector<StageEnd>& out)
+void addGroupStages(const tracking::GroupDeliveryState& group, EventId since, std::vector<StageEnd>& out)
 {
     const auto& created = group.created;
     const auto* earlier = group.previous && group.previous->flush ? group.previous.get() : nullptr;
@@ -206,7 +206,7 @@ void addGroupStages(const explain::GroupDeliveryState& group, EventId since, std
         out.push_back({&*earlier->flush, earlierFlushLabel(*earlier, group), "pending"});
         return;
     }
-    const bool isDelayed = created && created->field("start_delay");
+    const bool isDelayed = created && field::startDelay.isIn(*created);
     const auto* const waitLabel =
         created && created->id < since ? I18n::trNoop("rest of the group wait") : I18n::trNoop("group wait");
     out.push_back({&*group.flush, isDelayed ? I18n::trNoop("start delay") : waitLabel, "notification"});
@@ -217,7 +217,7 @@ void addGroupStages(const explain::GroupDeliveryState& group, EventId since, std
 /// Splits a notification's delay into stages, such as scrape and group wait, in chronological order. `arrival` is the
 /// event in which the receiver got the notification. The result may hold pointers to events in `group`.
 std::vector<StageEnd> collectStages(const Judge& judge, const NotificationPredicate& predicate,
-    const explain::GroupDeliveryState& group, const Event& arrival, Evidence& evidence)
+    const tracking::GroupDeliveryState& group, const Event& arrival, Evidence& evidence)
 {
     const auto since = judge.anchor().event;
     const auto& flush = *group.flush;
@@ -228,7 +228,7 @@ std::vector<StageEnd> collectStages(const Judge& judge, const NotificationPredic
     std::vector<StageEnd> out, alertStages;
     addDeliveryStages(group, arrival, evidence.events(), out);
     addGroupStages(group, since, out);
-    addAlertStages(judge, predicate, flush, arrival.fieldText("status") == "resolved", evidence, alertStages);
+    addAlertStages(judge, predicate, flush, field::isResolved(arrival), evidence, alertStages);
     // Group stages that ended before the alert arrived did not delay it.
     const auto alertArrival = alertStages.empty() ? since : alertStages.front().event->id;
     std::erase_if(out, [&](const StageEnd& stage) { return stage.event->id < alertArrival; });

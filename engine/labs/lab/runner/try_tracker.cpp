@@ -4,6 +4,7 @@
 #include "exercise/vocabulary.h"
 #include "host/vocabulary.h"
 #include "lab/words/event_text.h"
+#include "tracking/event_fields.h"
 
 #include <utility>
 
@@ -41,9 +42,9 @@ bool TryTracker::isChange(const Event& event) const
 {
     if (event.kind == kind::configReloaded)
         return !m_startingNodes.contains(event.node);
-    const auto actor = event.fieldText("by");
+    const auto actor = field::actor(event);
     return actor == "student" ||
-        (actor == "api" && (event.kind != kind::silenceCreated || event.fieldText("created_by") != "lab"));
+        (actor == "api" && (event.kind != kind::silenceCreated || field::createdBy(event) != "lab"));
 }
 
 void TryTracker::noteCommand(const Event& change)

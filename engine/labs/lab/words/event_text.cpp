@@ -9,6 +9,8 @@
 #include "host/reason_texts.h"
 #include "host/vocabulary.h"
 #include "lab/checks/judge.h"
+#include "tracking/event_fields.h"
+#include "tracking/group_key.h"
 
 #include <algorithm>
 #include <array>
@@ -20,9 +22,9 @@ namespace {
 
 std::string describeEventReason(const Event& event)
 {
-    if (event.fieldBool("entry_ahead"))
+    if (field::isEntryAhead(event))
         return I18n::tr("a wrong clock has dated its log entry in the future, so it cannot log what it sends");
-    if (const std::string peer = event.fieldText("other_alerts_at"); !peer.empty())
+    if (const std::string peer = field::otherAlertsAt(event); !peer.empty())
         return formatText(
             I18n::tr("the log entry of %1 lists other alerts of this group, so this may be a repeat"), {peer});
     return reasonSentence(event.reason);
@@ -68,10 +70,7 @@ std::string stateOrVerdictText(const std::string& name)
 
 /// Returns the detail text for an Alertmanager's decision whether to notify. If nothing was sent, this is the event's
 /// full explanation. Otherwise it is only the "remark" field, because the receiver's event shows what was sent.
-std::string decisionDetail(const Event& event)
-{
-    return event.fieldText("outcome") == "sent" ? event.fieldText("remark") : event.text;
-}
+std::string decisionDetail(const Event& event) { return field::wasSent(event) ? field::remark(event) : event.text; }
 
 std::string paceText(const Event& event)
 {
@@ -118,33 +117,32 @@ std::string placeholderValue(const Event& event, std::string_view name)
         return faultTemplateText(
             event, name == "fault_done" ? &FaultDefinition::pastTenseText : &FaultDefinition::label);
     if (name == "fault_sentence")
-        return formatText(event.fieldText("by") == "student" ? I18n::tr("You %1") : I18n::tr("The lab %1"),
+        return formatText(field::isByStudent(event) ? I18n::tr("You %1") : I18n::tr("The lab %1"),
             {faultTemplateText(event, &FaultDefinition::pastTenseText)});
     if (name == "no_volume")
         return event.fieldBool(name) ? I18n::tr("it has no volume") : std::string();
-    if (name == "state" && event.fieldText(name) == "bad" && event.field("blocked"))
+    if (name == "state" && field::state(event) == "bad" && event.field("blocked"))
         return formatText(I18n::tr("closed for %1", "a link, for UDP"), {event.fieldText("blocked")});
     if (name == "pace")
         return paceText(event);
     if (name == "value" && !event.fieldText("says").empty())
         return event.fieldText("says");
     if (name == "group_span")
-        return formatHumanDuration(std::chrono::round<Duration>(std::chrono::duration<double>(
-            std::max(event.fieldNumber("group_wait"), event.fieldNumber("start_delay")))));
-    if (name == "instances" && event.field("resolved_alerts"))
+        return formatHumanDuration(std::max(field::groupWait(event), field::startDelay(event)));
+    if (name == "instances" && field::resolvedAlerts.isIn(event))
         return formatText(I18n::tr("firing: %1; resolved: %2", "the alerts of a notification"),
-            {event.fieldText("firing_alerts"), event.fieldText("resolved_alerts")});
+            {field::firingAlerts(event), field::resolvedAlerts(event)});
     if (name == "host")
-        return hostOf(event.fieldText("instance"));
+        return hostOf(field::instance(event));
     if (name == "reload_result")
         return event.fieldBool("ok") ? I18n::tr("configuration reloaded") : I18n::tr("reload refused");
     if (name == "silence_now")
-        return event.fieldText("state") == "expired" ? I18n::tr("learns that the silence has expired")
-                                                     : I18n::tr("receives the silence");
+        return field::isExpired(event) ? I18n::tr("learns that the silence has expired")
+                                       : I18n::tr("receives the silence");
     if (name == "turns_before")
-        return earlierPositionsText(event.fieldInteger("position"));
+        return earlierPositionsText(field::position(event));
     if (name == "decided")
-        return formatOutcomeBrief(event.fieldText("outcome"));
+        return formatOutcomeBrief(field::outcome(event));
     if (name == "reason_in_short")
         return reasonLabel(event.reason);
     if (const auto noun = countedNounOf(name); !noun.empty() && event.field(name))
@@ -158,7 +156,7 @@ std::string placeholderValue(const Event& event, std::string_view name)
     if (name == "state" || name == "verdict")
         return stateOrVerdictText(value);
     if (name == "group")
-        return formatGroupLabels(value);
+        return tracking::formatGroupLabels(value);
     return name == "id" && value.size() == uuidLength ? value.substr(0, uuidPrefixLength) + "…" : value;
 }
 
@@ -181,7 +179,7 @@ ExpandedTemplate expandFields(const Event& event, std::string_view text)
 /// template depends on the link's new state.
 const char* linkCommandTemplate(const Event& event)
 {
-    const auto state = event.fieldText("state");
+    const auto state = field::state(event);
     if (state == "bad" && event.field("blocked"))
         return I18n::trNoop("blocked {blocked} on the link from {from} to {to}");
     return state == "cut"    ? I18n::trNoop("cut the link from {from} to {to}")
@@ -456,7 +454,7 @@ std::string formatNotableEvent(const Event& event)
 {
     const auto found = eventTemplates().find(event.kind);
     const bool isNotable = found != eventTemplates().end() && found->second.isNotable;
-    const bool isNoWait = event.kind == kind::notifyWait && event.fieldNumber("wait") <= 0; // position 0
+    const bool isNoWait = event.kind == kind::notifyWait && field::wait(event) == Duration::zero(); // position 0
     // one of many links of a machine or zone
     const bool isPartOfSiteFault = event.kind == kind::linkChanged && event.field("place");
     return isNotable && !isNoWait && !isPartOfSiteFault ? formatEventText(event) : std::string();
@@ -466,7 +464,7 @@ std::optional<std::string> formatEventAsCommand(const Event& event)
 {
     static constexpr std::array<std::string_view, 4> deliberateActors{"student", "solve", "setup", "api"};
     const bool isDeliberate = event.kind == kind::answerGiven || event.kind == kind::silenceCreated ||
-        std::ranges::find(deliberateActors, event.fieldText("by")) != deliberateActors.end();
+        std::ranges::find(deliberateActors, field::actor(event)) != deliberateActors.end();
     const auto found = eventTemplates().find(event.kind);
     // the machine or zone fault is the command
     const bool isPartOfSiteFault = event.kind != kind::fault && event.field("place");
@@ -501,24 +499,18 @@ std::string prefixWithNode(const Event& event, const std::string& text)
 
 std::string describeEvent(const Event& event)
 {
-    const auto to = event.fieldText("to");
+    const auto to = field::to(event);
     if (event.kind == kind::gossipSend)
         return formatText(event.fieldText("message") == "silence" ? I18n::tr("%1 sends a silence to %2")
                                                                   : I18n::tr("%1 sends its notification log to %2"),
             {event.node, to});
     if (event.kind == kind::alertPost)
-        return formatText(I18n::tr("%1 sends %2 to %3"), {event.node, event.fieldText("alertname"), to});
+        return formatText(I18n::tr("%1 sends %2 to %3"), {event.node, field::alertName(event), to});
     if (event.kind == kind::notificationSend)
         return formatText(I18n::tr("%1 notifies %2"), {event.node, to});
     return prefixWithNode(event, formatEventText(event));
 }
 
 std::string hostOf(std::string_view instance) { return std::string(instance.substr(0, instance.rfind(':'))); }
-
-std::string formatGroupLabels(std::string_view groupKey)
-{
-    const auto at = groupKey.rfind(":{");
-    return std::string(at == std::string_view::npos ? groupKey : groupKey.substr(at + 1));
-}
 
 } // namespace halab::lab

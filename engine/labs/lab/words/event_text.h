@@ -58,7 +58,5 @@ std::string describeEvent(const Event& event);
 
 /// Strips the port: `app-1:8080` → `app-1`. In a lab, that is the node's name.
 std::string hostOf(std::string_view instance);
-/// Strips the route from a group key: `{}:{job="x"}` → `{job="x"}`.
-std::string formatGroupLabels(std::string_view groupKey);
 
 } // namespace halab::lab

@@ -3,10 +3,10 @@
 #include "base/i18n.h"
 #include "cluster/design/vocabulary.h"
 #include "exercise/vocabulary.h"
-#include "explain/reload_survivors.h"
 #include "host/vocabulary.h"
 #include "lab/words/event_text.h"
 #include "lab/words/join_attempts.h"
+#include "tracking/event_fields.h"
 
 #include <algorithm>
 #include <ranges>
@@ -99,10 +99,10 @@ void StoryBuilder::onEvent(const Event& event)
         clear(); // a new run has started
     if (m_firstEvent == 0)
         m_firstEvent = event.id;
-    m_eventContext = m_deliveries.onEvent(event);
+    m_update = m_model.add(event);
     if (const auto found = handlers().find(event.kind); found != handlers().end())
         (this->*found->second)(event);
-    if (const auto judged = m_judge.onEvent(event); judged && judged->kind != explain::NotificationKind::Failed)
+    if (const auto* judged = m_update.notification; judged && judged->kind != tracking::NotificationKind::Failed)
         labelReceivedNotification(*judged);
 }
 
@@ -116,13 +116,11 @@ void StoryBuilder::clear()
     m_posts.clear();
     m_failedJoins.clear();
     m_steps.clear();
-    m_deliveries.clear();
-    m_eventContext = {};
+    m_model = {};
+    m_update = {};
     m_firingAlerts.clear();
     m_recentPosts.clear();
-    m_judge = {};
-    for (auto* keys : {&m_readyNodes, &m_downTargets, &m_upTargets, &m_lostPeers, &m_routineFlushes, &m_receivedAlerts,
-             &m_pendingGossip})
+    for (auto* keys : {&m_readyNodes, &m_downTargets, &m_upTargets, &m_lostPeers, &m_routineFlushes, &m_pendingGossip})
         keys->clear();
     m_linkFaults.clear();
     m_linkChanges = {};
@@ -139,7 +137,7 @@ StoryBlock StoryBuilder::makeBlock(const Event& event, StoryBlock::Kind kind)
         .text = formatEventBrief(event),
         .sentence = storySentence(event),
         .isCommand = formatEventAsCommand(event).has_value(),
-        .labels = event.fieldText("labels") + event.fieldText("group") + event.fieldText("matchers")};
+        .labels = field::labels(event) + field::group(event) + field::matchers(event)};
 }
 
 StoryBlock& StoryBuilder::appendTick(std::deque<StoryBlock>& ticks, const Event& event, StoryBlock::Kind kind)
@@ -200,7 +198,7 @@ bool StoryBuilder::closeNodeBlocks(const Event& event)
     bool wasWaiting = false;
     for (auto* block : std::vector(m_openBlocks)) {
         const bool survivesInterruption = isDowntime(block->kind) || block->kind == StoryBlock::Kind::Link ||
-            explain::survivesReload(event, block->subjectKey);
+            (field::fingerprints.isIn(event) && m_model.alerts().isActiveOn(event.node, block->subjectKey));
         if (block->node != event.node || survivesInterruption)
             continue;
         closeBlock(block, event.at);
@@ -215,7 +213,7 @@ bool StoryBuilder::closeNodeBlocks(const Event& event)
 
 void StoryBuilder::onStepStarted(const Event& event)
 {
-    m_steps.push_back({.id = event.fieldText("step"), .title = event.fieldText("title"), .from = event.at});
+    m_steps.push_back({.id = event.fieldText("step"), .title = field::title(event), .from = event.at});
     ++m_revision;
 }
 
@@ -274,7 +272,7 @@ void StoryBuilder::onKubernetesEvent(const Event& event)
 
 void StoryBuilder::appendEventOnce(const Event& event)
 {
-    if (event.fieldText("why") == why::noneKnownYet)
+    if (field::why(event) == why::noneKnownYet)
         return; // normal just after each start and reload
     const auto text = formatEventBrief(event);
     const auto isOfNode = [&](const StoryBlock& block) { return block.node == event.node; };
@@ -297,7 +295,7 @@ void StoryBuilder::onNodeDown(const Event& event)
     const bool losesAlerts = event.kind != kind::nodePaused && closeNodeBlocks(event); // a paused node keeps its timers
     if (event.kind != kind::nodePaused)
         std::erase_if(m_firingAlerts, [&](const auto& entry) { return entry.first.starts_with(nodeKey(event, {})); });
-    if (auto* decision = event.fieldText("by") == "kubernetes" ? recentKubernetesBlock(event) : nullptr) {
+    if (auto* decision = field::actor(event) == "kubernetes" ? recentKubernetesBlock(event) : nullptr) {
         decision->kind = *storyKindOf(event); // the downtime is labelled with its reason
         decision->to = zeroTime;
         m_openBlocks.push_back(decision);
@@ -316,11 +314,9 @@ void StoryBuilder::onNodeUp(const Event& event)
     closeDowntimeBlock(event);
     if (event.kind == kind::nodeStarted) {
         m_readyNodes.erase(event.node);
-        const auto isOfNode = [&](const std::string& key) { return key.starts_with(nodeKey(event, {})); };
-        std::erase_if(m_downTargets, isOfNode);
-        std::erase_if(m_receivedAlerts, isOfNode);
+        std::erase_if(m_downTargets, [&](const std::string& key) { return key.starts_with(nodeKey(event, {})); });
     }
-    if (event.fieldText("by") != "kubernetes" || !recentKubernetesBlock(event))
+    if (field::actor(event) != "kubernetes" || !recentKubernetesBlock(event))
         appendEvent(event);
 }
 
@@ -334,7 +330,7 @@ void StoryBuilder::onConfigReloaded(const Event& event)
         return;
     if (succeeded) // groups restart, and rules may vanish
         closeNodeBlocks(event);
-    if (succeeded && !explain::listsReloadSurvivors(event))
+    if (succeeded && !field::fingerprints.isIn(event))
         for (auto& [key, alert] : m_firingAlerts)
             alert.isUnconfirmed = alert.isUnconfirmed || key.starts_with(nodeKey(event, {}));
     appendEvent(event);
@@ -345,10 +341,10 @@ void StoryBuilder::onLinkChanged(const Event& event)
 {
     if (std::exchange(m_linkChanges.last, event.id) + 1 != event.id)
         m_linkChanges.first = event.id;
-    const auto from = event.fieldText("from"), to = event.fieldText("to");
+    const auto from = field::from(event), to = field::to(event);
     const auto link = std::min(from, to) + "\n" + std::max(from, to);
     auto& faults = m_linkFaults[link];
-    const bool isHealthy = event.fieldText("state") == "healthy";
+    const bool isHealthy = field::state(event) == "healthy";
     if (isHealthy && faults.erase(from) == 0)
         return;
     if (!isHealthy)
@@ -375,7 +371,7 @@ void StoryBuilder::updateLinkBlock(const Event& event, const std::string& link)
     current.text = formatEventBrief(faults.begin()->second);
     if (faults.size() == 1)
         current.text = formatText(
-            I18n::tr("%1 towards %2", "cut, alertmanager-2"), {current.text, faults.begin()->second.fieldText("to")});
+            I18n::tr("%1 towards %2", "cut, alertmanager-2"), {current.text, field::to(faults.begin()->second)});
 }
 
 void StoryBuilder::onPeerFailed(const Event& event)

@@ -4,9 +4,9 @@
 // Used by the GUI, the projector and the report. A flush that repeats the previous one appears only as a tick.
 
 #include "exercise/step_display.h"
-#include "explain/delivery_tracker.h"
 #include "host/trace.h"
 #include "lab/words/story_block.h"
+#include "tracking/alerting_model.h"
 
 #include <cstddef>
 #include <cstdint>
@@ -153,16 +153,15 @@ private:
     /// Returns the alert.post event that caused `event`, possibly through a load balancer, or nullptr.
     const Event* findCausingPost(const Event& event) const;
     /// Labels the timeline entry of a received notification with its classification, e.g. "duplicate".
-    void labelReceivedNotification(const explain::ClassifiedNotification& judged);
+    void labelReceivedNotification(const tracking::ClassifiedNotification& judged);
 
     EventId m_firstEvent = 0; ///< The first event of the run; used to detect a new run.
     std::list<StoryBlock> m_blocks;
     std::vector<StoryBlock*> m_openBlocks;
     std::deque<StoryBlock> m_ticks, m_scrapes, m_posts, m_failedJoins;
     std::vector<Step> m_steps;
-    explain::DeliveryTracker m_deliveries;
-    /// The group, delivery and attempt in m_deliveries to which the current event belongs.
-    explain::DeliveryTracker::EventContext m_eventContext;
+    tracking::AlertingModel m_model;
+    tracking::AlertingModel::Update m_update; ///< What the current event has changed in m_model.
     std::set<std::string> m_readyNodes; ///< Nodes that have finished starting.
     /// The scrape targets that are down. Each entry is the nodeKey() of the scraping Prometheus and the target's
     /// instance.
@@ -183,13 +182,9 @@ private:
     /// The firing alerts, by Prometheus, alert name and instance.
     std::map<std::string, FiringAlert> m_firingAlerts;
     std::deque<Event> m_recentPosts; ///< The latest alert posts of Prometheus servers and load balancers.
-    /// The firing alerts that each Alertmanager has received. Each entry is a nodeKey() made of the Alertmanager's name
-    /// and the alert's fingerprint.
-    std::set<std::string> m_receivedAlerts;
     /// The Alertmanagers that have a local update to gossip, keyed by nodeKey() of the Alertmanager and "nflog" or
     /// "silence". An entry is removed when its update is shown as lost at a cut link, so each loss is shown only once.
     std::set<std::string> m_pendingGossip;
-    explain::NotificationClassifier m_judge;
     std::uint64_t m_revision = 0;
 };
 

@@ -4,6 +4,7 @@
 #include "host/vocabulary.h"
 #include "lab/words/event_text.h"
 #include "lab/words/step_story.h"
+#include "tracking/event_fields.h"
 
 #include <algorithm>
 #include <ranges>
@@ -19,14 +20,14 @@ constexpr std::size_t recentPostsMax = 100;
 /// alert has different labels in Prometheus and in Alertmanager.
 std::string alertKey(const std::string& prometheus, const Event& alert)
 {
-    return prometheus + "\n" + alert.fieldText("alertname") + "\n" + alert.fieldText("instance");
+    return prometheus + "\n" + field::alertName(alert) + "\n" + field::instance(alert);
 }
 
 } // namespace
 
 void StoryBuilder::onTargetHealthChanged(const Event& event)
 {
-    const auto instance = event.fieldText("instance"), key = nodeKey(event, instance);
+    const auto instance = field::instance(event), key = nodeKey(event, instance);
     const bool isDown = event.kind == kind::targetDown;
     const bool hasChanged = isDown ? m_downTargets.insert(key).second : m_downTargets.erase(key) > 0;
     if (isDown)
@@ -50,7 +51,7 @@ void StoryBuilder::onScrape(const Event& event)
 
 std::string StoryBuilder::targetLabel(const Event& event) const
 {
-    const auto instance = event.fieldText("instance"), host = hostOf(instance);
+    const auto instance = field::instance(event), host = hostOf(instance);
     const auto hostPrefix = nodeKey(event, host + ":"), instanceKey = nodeKey(event, instance);
     auto other = m_upTargets.lower_bound(hostPrefix);
     if (other != m_upTargets.end() && *other == instanceKey)
@@ -60,7 +61,7 @@ std::string StoryBuilder::targetLabel(const Event& event) const
 
 void StoryBuilder::hideTarget(const Event& alert)
 {
-    const auto instance = alert.fieldText("instance");
+    const auto instance = field::instance(alert);
     const auto isTargetBlock = [&](const StoryBlock& block) {
         const bool isTarget = block.kind == StoryBlock::Kind::TargetDown || block.kind == StoryBlock::Kind::TargetUp;
         return isTarget && block.node == alert.node && block.subjectKey == instance;
@@ -72,8 +73,8 @@ void StoryBuilder::hideTarget(const Event& alert)
 
 std::string StoryBuilder::alertLabel(const Event& alert) const
 {
-    auto name = alert.fieldText("alertname");
-    const auto instance = alert.fieldText("instance"), host = hostOf(instance);
+    auto name = field::alertName(alert);
+    const auto instance = field::instance(alert), host = hostOf(instance);
     if (host.empty())
         return name;
     if (!name.ends_with("Down"))
@@ -97,7 +98,7 @@ StoryBlock* StoryBuilder::confirmFiring(const std::string& prometheus, const Eve
 void StoryBuilder::onAlertStateChanged(const Event& event)
 {
     using enum StoryBlock::Kind;
-    const auto fingerprint = event.fieldText("fingerprint"), key = alertKey(event.node, event);
+    const auto fingerprint = field::fingerprint(event), key = alertKey(event.node, event);
     const auto kind = *storyKindOf(event);
     if (kind == Resolved) {
         confirmFiring(event.node, event);
@@ -120,9 +121,9 @@ void StoryBuilder::onAlertPosted(const Event& event)
     const bool isFirstOfBatch = m_posts.empty() || m_posts.back().node != event.node || m_posts.back().from != event.at;
     if (event.kind == kind::alertPost && isFirstOfBatch) { // one tick stands for the copies to all Alertmanagers
         auto& tick = appendTick(m_posts, event, StoryBlock::Kind::Post);
-        tick.isResolved = event.fieldInteger("firing") == 0;
+        tick.isResolved = field::firing(event) == 0;
         tick.text = formatText(tick.isResolved ? I18n::tr("sends %1 as “resolved”") : I18n::tr("sends %1", "an alert"),
-            {event.fieldText("alertname")});
+            {field::alertName(event)});
     }
     m_recentPosts.push_back(event);
     if (m_recentPosts.size() > recentPostsMax)
@@ -152,25 +153,22 @@ void StoryBuilder::onAlertSendEnded(const Event& event)
 
 void StoryBuilder::onAlertReceived(const Event& event)
 {
-    const auto key = nodeKey(event, event.fieldText("fingerprint"));
-    if (event.fieldText("status") != "firing") {
-        m_receivedAlerts.erase(key);
+    if (!field::isFiring(event))
         return;
-    }
     const auto* post = findCausingPost(event);
     const auto* firing = post ? confirmFiring(post->node, event) : nullptr;
-    if (!m_receivedAlerts.insert(key).second)
+    if (!m_update.isNewAlert)
         return;
     const EventId firstSendEnd = firing ? m_firingAlerts.at(alertKey(post->node, event)).firstSendEnd : 0;
     if (firstSendEnd != 0 && post->id > firstSendEnd && !findBlock(post->id)) {
         auto& resend = appendBlock(*post, StoryBlock::Kind::Resent);
         resend.subjectKey = firing->subjectKey;
-        resend.text = formatText(I18n::tr("resends %1, and %2 gets it"), {event.fieldText("alertname"), event.node});
-        resend.brief = formatText(I18n::tr("resends %1", "an alert"), {event.fieldText("alertname")});
+        resend.text = formatText(I18n::tr("resends %1, and %2 gets it"), {field::alertName(event), event.node});
+        resend.brief = formatText(I18n::tr("resends %1", "an alert"), {field::alertName(event)});
     }
     auto& block = appendBlock(event, StoryBlock::Kind::AlertArrival);
     block.text = formatText(I18n::tr("new alert: %1"), {alertLabel(event)});
-    block.brief = formatText(I18n::tr("gets %1", "an alert"), {event.fieldText("alertname")});
+    block.brief = formatText(I18n::tr("gets %1", "an alert"), {field::alertName(event)});
 }
 
 } // namespace halab::lab

@@ -6,6 +6,7 @@
 #include "host/vocabulary.h"
 #include "lab/words/event_text.h"
 #include "lab/words/step_story.h"
+#include "tracking/event_fields.h"
 
 #include <algorithm>
 #include <chrono>
@@ -18,7 +19,7 @@ namespace {
 constexpr auto shownGroupWaitMin = std::chrono::milliseconds{50};
 
 /// Returns the decision of the group's previous flush for `integration`, or nullptr.
-const Event* previousDecision(const explain::GroupDeliveryState& group, const std::string& integration)
+const Event* previousDecision(const tracking::GroupDeliveryState& group, const std::string& integration)
 {
     if (!group.previous)
         return nullptr;
@@ -27,17 +28,17 @@ const Event* previousDecision(const explain::GroupDeliveryState& group, const st
 }
 
 /// Returns true if `flush` has the same alerts as the group's previous flush, and as many of them are firing.
-bool isRoutineFlush(const explain::GroupDeliveryState& group, const Event& flush)
+bool isRoutineFlush(const tracking::GroupDeliveryState& group, const Event& flush)
 {
     if (!group.previous || !group.previous->flush)
         return false;
     const auto& before = *group.previous->flush;
-    const auto isUnchanged = [&](const char* field) { return flush.fieldText(field) == before.fieldText(field); };
     // Prometheus resends resolved alerts for 15 minutes, and each resend creates a new group.
-    if (flush.fieldInteger("firing") == 0 && before.fieldInteger("firing") == 0)
+    if (field::firing(flush) == 0 && field::firing(before) == 0)
         return true;
     const bool isNewGroup = group.created && group.created->at > before.at;
-    return !isNewGroup && isUnchanged("firing") && isUnchanged("resolved") && isUnchanged("fingerprints");
+    return !isNewGroup && field::firing.isEqualIn(flush, before) && field::resolved.isEqualIn(flush, before) &&
+        field::fingerprints.isEqualIn(flush, before);
 }
 
 } // namespace
@@ -46,9 +47,9 @@ bool isRoutineFlush(const explain::GroupDeliveryState& group, const Event& flush
 /// notifications have it regex-escaped: web\.hook for web.hook.
 std::string StoryBuilder::groupReceiverKey(const Event& event)
 {
-    auto receiver = event.fieldText("receiver");
+    auto receiver = field::receiver(event);
     std::erase(receiver, '\\');
-    return event.fieldText("group") + "\n" + receiver;
+    return field::group(event) + "\n" + receiver;
 }
 
 void StoryBuilder::onGroupCreated(const Event& event)
@@ -59,14 +60,14 @@ void StoryBuilder::onGroupCreated(const Event& event)
     auto& block = openBlock(event, StoryBlock::Kind::GroupWait);
     block.subjectKey = groupReceiverKey(event);
     block.brief = I18n::tr("waits", "and how long");
-    block.isStartDelay = event.field("start_delay") != nullptr;
+    block.isStartDelay = field::startDelay.isIn(event);
     if (block.isStartDelay)
         block.text = I18n::tr("start delay");
 }
 
 void StoryBuilder::onGroupFlush(const Event& event)
 {
-    const auto& group = *m_eventContext.group;
+    const auto& group = *m_update.pipeline.group;
     const auto about = groupReceiverKey(event);
     if (auto* wait = findOpenBlockStartedBy(group.created)) {
         closeBlock(wait, event.at);
@@ -87,7 +88,7 @@ void StoryBuilder::onGroupFlush(const Event& event)
 
 void StoryBuilder::onPeerWait(const Event& event)
 {
-    if (event.fieldNumber("wait") <= 0)
+    if (field::wait(event) == Duration::zero())
         return;
     auto& block = openBlock(event, StoryBlock::Kind::PeerWait);
     block.subjectKey = groupReceiverKey(event);
@@ -99,8 +100,8 @@ void StoryBuilder::onPeerWait(const Event& event)
 void StoryBuilder::onNotificationAttempt(const Event& event)
 {
     const auto about = groupReceiverKey(event);
-    const auto& attempts = m_eventContext.delivery->attempts;
-    auto* wait = findOpenBlockStartedBy(m_eventContext.delivery->wait);
+    const auto& attempts = m_update.pipeline.delivery->attempts;
+    auto* wait = findOpenBlockStartedBy(m_update.pipeline.delivery->wait);
     if (wait) {
         wait->isShown = true;
         closeBlock(wait, event.at);
@@ -114,13 +115,13 @@ void StoryBuilder::onNotificationAttempt(const Event& event)
     }
     auto& block = openBlock(event, StoryBlock::Kind::Notification);
     block.subjectKey = about;
-    block.isResolved = event.fieldText("status") == "resolved";
+    block.isResolved = field::isResolved(event);
     block.brief = I18n::tr("notifies");
     // Older recordings and the real programs lack the field, so their log is reconstructed.
-    const auto& log = m_deliveries.member(event.node)->notificationLog;
-    const bool hasNoEntry = event.field("no_entry")
-        ? event.fieldBool("no_entry")
-        : !log.contains(m_eventContext.group->group + "\n" + m_eventContext.group->receiver);
+    const auto& log = m_model.deliveries().member(event.node)->notificationLog;
+    const bool hasNoEntry = field::hasNoEntry.isIn(event)
+        ? field::hasNoEntry(event)
+        : !log.contains(m_update.pipeline.group->group + "\n" + m_update.pipeline.group->receiver);
     if (block.isResolved) {
         block.text = formatText(I18n::tr("%1: resolved", "notifies webhook"), {block.text});
     } else if (wait && hasNoEntry) {
@@ -128,12 +129,12 @@ void StoryBuilder::onNotificationAttempt(const Event& event)
         block.text = formatText(I18n::tr("%1: no entry in its log", "notifies webhook"), {block.text});
     }
     if (before)
-        block.text = formatText(I18n::tr("%1, attempt %2"), {block.text, event.fieldText("attempt")});
+        block.text = formatText(I18n::tr("%1, attempt %2"), {block.text, field::attempt.text(event)});
 }
 
 void StoryBuilder::onNotificationResult(const Event& event)
 {
-    auto* block = m_eventContext.attempt ? findBlock(m_eventContext.attempt->begin.id) : nullptr;
+    auto* block = m_update.pipeline.attempt ? findBlock(m_update.pipeline.attempt->begin.id) : nullptr;
     if (!block)
         return;
     closeBlock(block, event.at);
@@ -142,13 +143,13 @@ void StoryBuilder::onNotificationResult(const Event& event)
     if (event.kind == kind::notificationSent) {
         closeBlock(retry, block->from);
         const auto* arrival =
-            m_eventContext.attempt->arrival ? findBlock(m_eventContext.attempt->arrival->id) : nullptr;
-        const bool isHeartbeat = arrival && arrival->notificationKind == explain::NotificationKind::Heartbeat;
+            m_update.pipeline.attempt->arrival ? findBlock(m_update.pipeline.attempt->arrival->id) : nullptr;
+        const bool isHeartbeat = arrival && arrival->notificationKind == tracking::NotificationKind::Heartbeat;
         block->isReminder = isHeartbeat || event.reason == reason::repeatInterval;
         if (block->isReminder)
             block->text = formatText(isHeartbeat ? I18n::tr("%1: heartbeat", "notifies webhook")
                                                  : I18n::tr("%1: reminder", "notifies webhook"),
-                {formatEventBrief(m_eventContext.attempt->begin)});
+                {formatEventBrief(m_update.pipeline.attempt->begin)});
         return;
     }
     block->isFailed = true;
@@ -164,13 +165,13 @@ void StoryBuilder::onNotificationReceived(const Event& event)
 {
     auto& block = appendBlock(event, StoryBlock::Kind::Received);
     block.subjectKey = groupReceiverKey(event);
-    if (const auto status = event.fieldText("status"); status == "firing" || status == "resolved")
+    if (const auto status = field::status(event); status == "firing" || status == "resolved")
         block.brief = status; // some integrations have no status; their blocks retain the event's text
 }
 
-void StoryBuilder::labelReceivedNotification(const explain::ClassifiedNotification& judged)
+void StoryBuilder::labelReceivedNotification(const tracking::ClassifiedNotification& judged)
 {
-    using enum explain::NotificationKind;
+    using enum tracking::NotificationKind;
     auto* block = findBlock(judged.event);
     if (!block || block->brief.empty())
         return;
@@ -178,7 +179,7 @@ void StoryBuilder::labelReceivedNotification(const explain::ClassifiedNotificati
     block->originalAt = judged.originalAt;
     block->isResolved = judged.saysResolved;
     block->isReminder = judged.kind == Reminder || judged.kind == Heartbeat;
-    block->brief = explain::notificationKindText(judged.kind);
+    block->brief = tracking::notificationKindText(judged.kind);
     block->text = formatText(I18n::tr("%1 from %2", "duplicate, alertmanager-2"), {block->brief, judged.sender});
     ++m_revision;
 }
@@ -186,25 +187,25 @@ void StoryBuilder::labelReceivedNotification(const explain::ClassifiedNotificati
 void StoryBuilder::onDecision(const Event& event)
 {
     const auto about = groupReceiverKey(event);
-    closeBlock(findOpenBlockStartedBy(m_eventContext.delivery->wait), event.at);
-    if (event.fieldText("outcome") == "sent")
+    closeBlock(findOpenBlockStartedBy(m_update.pipeline.delivery->wait), event.at);
+    if (field::wasSent(event))
         return; // the notification has its own block
-    if (!m_eventContext.delivery->attempts.empty()) {
-        closeBlock(findBlock(m_eventContext.delivery->attempts.back()->begin.id), event.at);
+    if (!m_update.pipeline.delivery->attempts.empty()) {
+        closeBlock(findBlock(m_update.pipeline.delivery->attempts.back()->begin.id), event.at);
         return closeBlock(findOpenBlock(StoryBlock::Kind::Retry, event.node, about), event.at);
     }
     const bool isRoutine = m_routineFlushes.contains(nodeKey(event, about));
-    const auto* last = previousDecision(*m_eventContext.group, event.fieldText("integration"));
+    const auto* last = previousDecision(*m_update.pipeline.group, field::integration(event));
     const bool isSame = last && last->reason == event.reason;
     if (isRoutine && (isSame || isRoutineSkipReason(event.reason)))
         return;
     auto& block = appendBlock(event, StoryBlock::Kind::NotSent);
     block.subjectKey = about;
-    const auto& flush = m_eventContext.group->flush;
+    const auto& flush = m_update.pipeline.group->flush;
     block.text = decisionLabel(event, flush);
     block.brief = decisionReasonLabel(event, flush);
     // The node may have sent "firing", so the label names what it does not send.
-    if (flush && flush->fieldInteger("firing", 1) == 0) {
+    if (flush && field::firing.valueOr(*flush, 1) == 0) {
         // With send_resolved off, a peer writes its log entry without notifying.
         const auto saysResolved = [&](const StoryBlock& other) {
             return other.subjectKey == about && other.isResolved;
@@ -225,10 +226,10 @@ void StoryBuilder::onGossipSent(const Event& event)
     const auto message = event.fieldText("message");
     if (!m_pendingGossip.contains(nodeKey(event, message)))
         return;
-    const auto to = event.fieldText("to");
+    const auto to = field::to(event);
     const auto link = m_linkFaults.find(std::min(event.node, to) + "\n" + std::max(event.node, to));
     if (link == m_linkFaults.end() || !link->second.contains(event.node) ||
-        link->second.at(event.node).fieldText("state") != "cut")
+        field::state(link->second.at(event.node)) != "cut")
         return;
     m_pendingGossip.erase(nodeKey(event, message));
     const bool isSilence = message == "silence";
@@ -250,7 +251,7 @@ void StoryBuilder::onNflogMerged(const Event& event)
         return;
     auto& block = appendBlock(event, StoryBlock::Kind::LogEntry);
     block.subjectKey = about;
-    block.text = event.fieldInteger("firing", 1) == 0 ? I18n::tr("receives a “resolved” entry")
+    block.text = field::firing.valueOr(event, 1) == 0 ? I18n::tr("receives a “resolved” entry")
                                                       : I18n::tr("receives the log entry");
 }
 

@@ -6,6 +6,7 @@
 #include "explain/history/group_history.h"
 #include "lab/words/event_text.h"
 #include "lab/words/step_story.h"
+#include "tracking/group_key.h"
 
 #include <algorithm>
 #include <array>
@@ -47,9 +48,9 @@ std::string shortInstance(const std::string& instance, const std::set<std::strin
 std::map<std::string, std::string> groupNames(const std::set<std::string>& groups)
 {
     std::map<std::string, std::set<std::string>> values; // by label
-    std::map<std::string, explain::ParsedGroupKey> keys;
+    std::map<std::string, tracking::ParsedGroupKey> keys;
     for (const auto& group : groups) {
-        keys[group] = explain::parseGroupKey(group.substr(0, group.find('\n')));
+        keys[group] = tracking::parseGroupKey(group.substr(0, group.find('\n')));
         for (const auto& [label, value] : keys[group].values)
             values[label].insert(value);
     }
@@ -178,7 +179,7 @@ Time earliestCauseTime(const std::vector<StoryBlock>& blocks, Time since, Time s
         const bool isCause = isWait(block.kind) ? isEnded || block.isOpen() : isEnded && block.from >= since;
         if (isCause && start - block.from <= waitLookback)
             first = std::min(first, block.from);
-        if (explain::isUnwanted(block.notificationKind) && !isZero(block.originalAt) && block.from >= start &&
+        if (tracking::isUnwanted(block.notificationKind) && !isZero(block.originalAt) && block.from >= start &&
             start - block.originalAt <= originalLookback)
             first = std::min(first, block.originalAt);
     }

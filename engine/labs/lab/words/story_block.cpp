@@ -8,6 +8,7 @@
 #include "host/reason_texts.h"
 #include "host/vocabulary.h"
 #include "lab/words/event_text.h"
+#include "tracking/event_fields.h"
 
 #include <algorithm>
 #include <chrono>
@@ -97,8 +98,8 @@ std::string blockDurationText(const StoryBlock& block, Time now)
 /// reached it, and only inhibition removes single alerts before the silences.
 bool isPartlyInhibited(const Event& decision, const std::optional<Event>& flush)
 {
-    const auto silencedCount = decision.reason == reason::silenced ? decision.fieldInteger("alerts") : 0;
-    return flush && silencedCount > 0 && silencedCount < flush->fieldInteger("alerts");
+    const auto silencedCount = decision.reason == reason::silenced ? field::alerts(decision) : 0;
+    return flush && silencedCount > 0 && silencedCount < field::alerts(*flush);
 }
 
 } // namespace
@@ -125,10 +126,10 @@ std::optional<StoryBlock::Kind> storyKindOf(const Event& event)
     const auto found = blockKindsByEvent().find(event.kind);
     if (found == blockKindsByEvent().end())
         return std::nullopt;
-    const auto by = event.fieldText("by");
+    const auto by = field::actor(event);
     if (event.kind == kind::nodeStarted && by != "student" && by != "solve" && by != "kubernetes")
         return std::nullopt; // the lab's initial start is not shown
-    if (event.kind == kind::decision && (event.fieldText("outcome") == "sent" || isRoutineSkipReason(event.reason)))
+    if (event.kind == kind::decision && (field::wasSent(event) || isRoutineSkipReason(event.reason)))
         return std::nullopt; // the notification or the previous flush already shows it
     return found->second;
 }
@@ -176,7 +177,7 @@ std::string storySentence(const Event& event)
     const auto command = formatEventAsCommand(event);
     if (!command)
         return prefixWithNode(event, formatEventText(event));
-    const bool isByLab = event.fieldText("by") == "solve" || event.fieldText("created_by") == "lab";
+    const bool isByLab = field::actor(event) == "solve" || field::createdBy(event) == "lab";
     return formatText(isByLab ? I18n::tr("The lab %1") : I18n::tr("You %1"), {*command});
 }
 

@@ -3,8 +3,8 @@
 // One element of a run's story: an action or event, with its texts. step_story.h assembles blocks into a story; each
 // marker on the timeline is a single block.
 
-#include "explain/notification_classifier.h"
 #include "host/trace.h"
+#include "tracking/notification_history.h"
 
 #include <optional>
 #include <string>
@@ -66,7 +66,7 @@ struct StoryBlock {
     std::string group = {};
     std::string sentence = {}; ///< The full description, e.g. "alertmanager-2 does not send: …".
     /// How a received notification is classified, e.g. as firing or as a duplicate. Used only for Kind::Received.
-    explain::NotificationKind notificationKind = explain::NotificationKind::Firing;
+    tracking::NotificationKind notificationKind = tracking::NotificationKind::Firing;
     /// When the original notification arrived, if this block is a received notification (Kind::Received) that repeats
     /// or contradicts an earlier notification.
     Time originalAt = zeroTime;

@@ -22,28 +22,12 @@ namespace {
 /// Of an alert outside of its groups.
 const std::vector<std::string> noIntervals;
 
-void writeStrings(json::Writer& writer, const std::vector<std::string>& strings)
-{
-    writer.beginArray();
-    for (const auto& text : strings)
-        writer.string(text);
-    writer.endArray();
-}
-
-template <class Map> void writeMap(json::Writer& writer, const Map& map)
-{
-    writer.beginObject();
-    for (const auto& [key, value] : map)
-        writer.field(key, value);
-    writer.endObject();
-}
-
 /// `mutedBy`: the time intervals that mute the alert's group; nullptr where the release does not tell.
 void writeAlert(json::Writer& writer, const Alert& alert, std::uint64_t fingerprint, const AlertStatus& status,
     const std::vector<std::string>& receivers, const std::vector<std::string>* mutedBy)
 {
     writer.beginObject().key("annotations");
-    writeMap(writer, alert.annotations);
+    writer.objectOf(alert.annotations);
     writer.field("endsAt", formatRfc3339Milli(alert.endsAt))
         .field("fingerprint", model::fingerprintText(fingerprint))
         .key("receivers")
@@ -55,20 +39,20 @@ void writeAlert(json::Writer& writer, const Alert& alert, std::uint64_t fingerpr
         .key("status")
         .beginObject()
         .key("inhibitedBy");
-    writeStrings(writer, status.inhibitedBy);
+    writer.stringArray(status.inhibitedBy);
     if (mutedBy) {
         writer.key("mutedBy");
-        writeStrings(writer, *mutedBy);
+        writer.stringArray(*mutedBy);
     }
     writer.key("silencedBy");
-    writeStrings(writer, status.silencedBy);
+    writer.stringArray(status.silencedBy);
     writer.field("state", alertStateName(mutedBy && !mutedBy->empty() ? AlertState::Suppressed : status.state))
         .endObject()
         .field("updatedAt", formatRfc3339Milli(alert.updatedAt));
     if (!alert.generatorUrl.empty())
         writer.field("generatorURL", alert.generatorUrl);
     writer.key("labels");
-    writeMap(writer, alert.labels);
+    writer.objectOf(alert.labels);
     writer.endObject();
 }
 
@@ -183,7 +167,7 @@ public:
         if (!std::exchange(m_isOpen, false))
             return;
         json::Writer labels, receiver;
-        writeMap(labels, m_labels);
+        labels.objectOf(m_labels);
         receiver.beginObject().field("name", m_receiver).endObject();
         writer.endArray()
             .key("labels")
@@ -192,7 +176,7 @@ public:
             .raw(api::htmlAsWritten(receiver.text()));
         if (m_hasRouteLabels) {
             json::Writer routeLabels;
-            writeMap(routeLabels, m_routeLabels);
+            routeLabels.objectOf(m_routeLabels);
             writer.key("routeLabels").raw(api::htmlAsWritten(routeLabels.text()));
         }
         writer.endObject();
@@ -212,12 +196,12 @@ api::Checked<ApiV2::TakesReceiver> ApiV2::readReceivers(const api::Query& query)
 {
     const auto name = query.receiver();
     if (!name)
-        return tl::unexpected(name.error());
+        return std::unexpected(name.error());
     if (!m_parts.traits.hasReceiverLabels)
         return TakesReceiver([name = *name](const std::string& receiver) { return !name || name->matches(receiver); });
     auto matchers = query.receiverMatchers(m_parts.matcherMode);
     if (!matchers)
-        return tl::unexpected(matchers.error());
+        return std::unexpected(matchers.error());
     return TakesReceiver([this, name = *name, matchers = std::move(*matchers)](const std::string& receiver) {
         if (name && !name->matches(receiver))
             return false;

@@ -29,6 +29,6 @@ http::Response parseError(std::string_view body, std::string_view reason);
 std::string htmlAsWritten(std::string_view json);
 
 /// A value, or the answer that refuses.
-template <class T> using Checked = tl::expected<T, http::Response>;
+template <class T> using Checked = std::expected<T, http::Response>;
 
 } // namespace halab::alertmanager::api

@@ -11,19 +11,13 @@
 
 namespace halab::alertmanager::api {
 
-namespace {
-
-http::Response indexPage() { return web::embeddedFileResponse("text/html; charset=utf-8", embedded::alertmanager_ui_index_html); }
-http::Response script() { return web::embeddedFileResponse("text/javascript; charset=utf-8", embedded::alertmanager_ui_script_js); }
-http::Response icon() { return web::embeddedFileResponse("image/svg+xml", embedded::alertmanager_ui_favicon_svg); }
-
-} // namespace
-
-const std::map<std::string, http::Response (*)()>& assets()
+http::Response pageAsset(std::string_view path, Host& host)
 {
-    static const std::map<std::string, http::Response (*)()> all{
-        {"/", indexPage}, {"/script.js", script}, {"/favicon.ico", icon}};
-    return all;
+    if (path == "/script.js")
+        return web::embeddedFileResponse("text/javascript; charset=utf-8", embedded::alertmanager_ui_script_js);
+    if (path == "/favicon.ico")
+        return web::embeddedFileResponse("image/svg+xml", embedded::alertmanager_ui_favicon_svg);
+    return web::pageResponse(host, "Alertmanager", embedded::alertmanager_ui_index_html);
 }
 
 http::Response libraryAsset(const std::string& path, const Traits& traits)

@@ -131,9 +131,9 @@ inline std::optional<http::Response> validateBody(const JsonBody& body, const ch
 }
 
 /// Returns the error response for a missing required field.
-inline tl::unexpected<http::Response> missingFieldError(const std::string& path)
+inline std::unexpected<http::Response> missingFieldError(const std::string& path)
 {
-    return tl::unexpected(validationError(requiredMissing, path + " in body is required"));
+    return std::unexpected(validationError(requiredMissing, path + " in body is required"));
 }
 
 } // namespace halab::alertmanager::api

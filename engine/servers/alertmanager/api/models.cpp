@@ -97,11 +97,11 @@ Checked<std::vector<PostableAlert>> readAlerts(std::string_view text, const Trai
 {
     const JsonBody body(text, traits);
     if (auto refusal = validateBody(body, "alerts"))
-        return tl::unexpected(std::move(*refusal));
+        return std::unexpected(std::move(*refusal));
     const auto& value = body.value();
     std::vector<PostableAlert> alerts;
     if (!value.isNull() && !value.isArray())
-        return tl::unexpected(parseError(
+        return std::unexpected(parseError(
             "alerts", "json: cannot unmarshal " + goKindName(value) + " into Go value of type models.PostableAlerts"));
 
     // First everything is read, then everything is checked.
@@ -116,11 +116,11 @@ Checked<std::vector<PostableAlert>> readAlerts(std::string_view text, const Trai
         alerts.push_back(readAlert(item, traits, pairs, complaint));
     });
     if (!complaint.empty())
-        return tl::unexpected(parseError("alerts", complaint));
+        return std::unexpected(parseError("alerts", complaint));
     for (std::size_t i = 0; i < alerts.size(); ++i) {
         const auto& alert = alerts[i];
         if (!alert.generatorUrl.empty() && !isRequestUri(alert.generatorUrl))
-            return tl::unexpected(validationError(invalidFormat,
+            return std::unexpected(validationError(invalidFormat,
                 std::to_string(i) + ".generatorURL in body must be of type uri: " + goQuote(alert.generatorUrl)));
         if (!alert.labelsGiven)
             return missingFieldError(std::to_string(i) + ".labels");

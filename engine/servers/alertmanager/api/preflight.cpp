@@ -1,5 +1,7 @@
 #include "alertmanager/api/preflight.h"
 
+#include "base/ascii.h"
+
 #include <algorithm>
 #include <array>
 #include <cctype>
@@ -11,12 +13,6 @@
 namespace halab::alertmanager::api {
 
 namespace {
-
-std::string upperCase(std::string text)
-{
-    std::transform(text.begin(), text.end(), text.begin(), [](unsigned char c) { return std::toupper(c); });
-    return text;
-}
 
 /// Splits a comma-separated list of header names and returns each in Go's canonical form, such as Content-Type.
 std::vector<std::string> canonicalHeaders(std::string_view list)
@@ -43,7 +39,7 @@ http::Response lenientPreflightResponse(const http::Request& request)
     http::Response response;
     for (const char* field : {"Origin", "Access-Control-Request-Method", "Access-Control-Request-Headers"})
         response.headers.add("Vary", field);
-    const auto method = upperCase(request.headers.value("Access-Control-Request-Method"));
+    const auto method = upperAscii(request.headers.value("Access-Control-Request-Method"));
     if (request.headers.value("Origin").empty() || !isSimpleMethod(method))
         return response;
     const auto requestedHeaders = canonicalHeaders(request.headers.value("Access-Control-Request-Headers"));

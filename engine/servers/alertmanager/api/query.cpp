@@ -35,7 +35,7 @@ Checked<std::vector<model::Matcher>> Query::receiverMatchers(MatcherMode mode) c
             continue;
         auto matcher = parseMatcher(value, mode);
         if (!matcher)
-            return tl::unexpected(
+            return std::unexpected(
                 handlerError(400, "failed to parse receiver_matchers param: " + matcher.error().message));
         matchers.push_back(std::move(*matcher));
     }
@@ -50,7 +50,7 @@ Checked<std::vector<model::Matcher>> Query::filter(MatcherMode mode, MatcherNoti
             continue;
         auto matcher = parseMatcher(value, mode, notices);
         if (!matcher)
-            return tl::unexpected(handlerError(400, matcher.error().message));
+            return std::unexpected(handlerError(400, matcher.error().message));
         matchers.push_back(std::move(*matcher));
     }
     return matchers;
@@ -63,7 +63,7 @@ Checked<std::optional<Regex>> Query::receiver() const
         return std::optional<Regex>{};
     auto regex = Regex::compileAnchored(*given);
     if (!regex)
-        return tl::unexpected(handlerError(400, "failed to parse receiver param: " + regex.error().message));
+        return std::unexpected(handlerError(400, "failed to parse receiver param: " + regex.error().message));
     return std::optional<Regex>(std::move(*regex));
 }
 

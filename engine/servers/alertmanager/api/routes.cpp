@@ -12,26 +12,6 @@ namespace halab::alertmanager::api {
 
 namespace {
 
-constexpr char hexDigits[] = "0123456789ABCDEF";
-
-/// Go's escaping of a URL's path.
-std::string escapePath(std::string_view path)
-{
-    constexpr std::string_view plain = "-_.~$&+,/:;=@";
-    std::string out;
-    for (const char c : path) {
-        const auto byte = static_cast<unsigned char>(c);
-        if (std::isalnum(byte) || plain.find(c) != std::string_view::npos) {
-            out += c;
-        } else {
-            out += '%';
-            out += hexDigits[byte >> 4];
-            out += hexDigits[byte & 15];
-        }
-    }
-    return out;
-}
-
 bool sameLetter(char a, char b, bool anyCase)
 {
     return a == b || (anyCase && lowerAscii(a) == lowerAscii(b));
@@ -71,31 +51,11 @@ std::string withSlashToggled(const std::string& path)
 
 } // namespace
 
-std::string cleanPath(std::string_view path)
-{
-    std::vector<std::string_view> kept;
-    for (auto rest = path; !rest.empty();) {
-        const auto element = rest.substr(0, rest.find('/'));
-        rest.remove_prefix(std::min(rest.size(), element.size() + 1));
-        if (element.empty() || element == ".")
-            continue;
-        if (element != "..")
-            kept.push_back(element);
-        else if (!kept.empty())
-            kept.pop_back();
-    }
-    std::string out;
-    for (const auto element : kept)
-        out += "/" + std::string(element);
-    return out.empty() || path.ends_with('/') ? out + "/" : out;
-}
-
 http::Response plainError(int status, std::string text)
 {
-    return {.status = status,
-        .headers = {{"Content-Type", "text/plain; charset=utf-8"}, {"X-Content-Type-Options", "nosniff"}},
-        .body = std::move(text) + "\n",
-        .compression = http::Compression::Never};
+    auto response = http::plainErrorResponse(status, std::move(text) + "\n");
+    response.compression = http::Compression::Never;
+    return response;
 }
 
 http::Response redirectTo(int status, const http::Request& request, const std::string& path, bool withQuery)

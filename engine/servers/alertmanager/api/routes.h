@@ -43,9 +43,6 @@ private:
     std::vector<Route> m_routes;
 };
 
-/// The way to `path` without empty, "." and ".." elements; a slash at the end stays (Go's ServeMux).
-std::string cleanPath(std::string_view path);
-
 /// Go's http.Redirect: a link in the body of GET's answer alone. `path` is decoded.
 http::Response redirectTo(int status, const http::Request& request, const std::string& path, bool withQuery = true);
 

@@ -135,21 +135,21 @@ Checked<pb::Silence> readSilence(std::string_view text, const Traits& traits, bo
 {
     const JsonBody body(text, traits);
     if (auto errorResponse = validateBody(body, "silence"))
-        return tl::unexpected(std::move(*errorResponse));
+        return std::unexpected(std::move(*errorResponse));
     const auto& value = body.value();
     if (!value.isNull() && !value.isObject())
-        return tl::unexpected(parseError("silence",
+        return std::unexpected(parseError("silence",
             "json: cannot unmarshal " + goKindName(value) +
                 R"( into Go value of type struct { ID string "json:\"id,omitempty\"" })"));
     SilenceParser parser(traits);
     parser.read(value);
     if (!parser.error.empty())
-        return tl::unexpected(parseError("silence", parser.error));
+        return std::unexpected(parseError("silence", parser.error));
     for (const char* key : {"comment", "createdBy", "endsAt", "matchers"})
         if (!parser.present[key])
             return missingFieldError(key);
     if (parser.matcherCount == 0)
-        return tl::unexpected(validationError(tooFewItems, "matchers in body should have at least 1 items"));
+        return std::unexpected(validationError(tooFewItems, "matchers in body should have at least 1 items"));
     if (!parser.missingMatcherField.empty())
         return missingFieldError(parser.missingMatcherField);
     if (!parser.present["startsAt"])

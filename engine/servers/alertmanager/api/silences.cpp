@@ -135,10 +135,7 @@ void writeSilence(
         std::map<std::string, std::string> annotations;
         for (const auto& annotation : stored.annotations())
             annotations[annotation.name()] = annotation.value();
-        writer.key("annotations").beginObject();
-        for (const auto& [name, value] : annotations)
-            writer.field(name, value);
-        writer.endObject();
+        writer.key("annotations").objectOf(annotations);
     }
     writer.field("comment", silence.comment)
         .field("createdBy", silence.createdBy)
@@ -172,9 +169,9 @@ bool holdsAll(const Silence& silence, const std::vector<model::Matcher>& filter)
 
 http::Response notStored(const Error& error) { return api::handlerError(500, api::notStoredText(error)); }
 
-tl::unexpected<http::Response> notAUuid(const std::string& id)
+std::unexpected<http::Response> notAUuid(const std::string& id)
 {
-    return tl::unexpected(
+    return std::unexpected(
         api::validationError(api::invalidFormat, "silenceID in path must be of type uuid: " + goQuote(id)));
 }
 

@@ -46,10 +46,7 @@ api::DeferredResponse ApiV2::getReceivers(const http::Request& request, const st
             continue;
         writer.beginObject();
         if (hasLabels) {
-            writer.key("labels").beginObject();
-            for (const auto& [name, value] : labels)
-                writer.field(name, value);
-            writer.endObject();
+            writer.key("labels").objectOf(labels);
         }
         writer.field("name", receiver.name).endObject();
     }

@@ -14,7 +14,7 @@ namespace api {
 inline constexpr char versionBranch[] = "halab";
 inline constexpr char versionRevision[] = "halab-" HALAB_VERSION;
 /// In the place of Go's version, which this program has none of.
-inline constexpr char versionLanguage[] = "none: C++20";
+inline constexpr char versionLanguage[] = "none: C++20"; // part of the trace, so shared links depend on it
 #if defined(__aarch64__)
 inline constexpr char versionArchitecture[] = "arm64";
 #else

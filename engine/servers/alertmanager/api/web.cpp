@@ -4,12 +4,13 @@
 #include "alertmanager/api/client_time.h"
 #include "alertmanager/api/request_metrics.h"
 #include "base/ascii.h"
-#include "base/html.h"
+#include "base/file_path.h"
 #include "base/json.h"
 #include "base/text.h"
 #include "base/url.h"
 #include "exposition/program_metrics.h"
 #include "host/clock_ahead.h"
+#include "host/web/page.h"
 
 #include <algorithm>
 #include <cctype>
@@ -70,12 +71,9 @@ void Web::add(const char* method, const std::string& path, api::PathHandler hand
 
 void Web::addPages()
 {
-    for (const auto& [path, asset] : api::assets())
-        add("GET", path, [this, &asset = asset](const http::Request&, const std::string&) {
-            auto response = asset();
-            replaceAll(response.body, "{{node}}", escapeHtml(m_parts.host.name()));
-            return response;
-        });
+    for (const char* path : api::pageAssetPaths)
+        add("GET", path,
+            [this, path](const http::Request&, const std::string&) { return api::pageAsset(path, m_parts.host); });
     add("GET", "/lib/*path",
         [this](const http::Request&, const std::string& path) { return api::libraryAsset(path, m_parts.traits); });
     add("GET", "/metrics", [this](const http::Request& request, const std::string&) { return metricsPage(request); });
@@ -120,7 +118,8 @@ void Web::addApiV1()
 
 void Web::handle(const http::Request& request, const http::Responder& responder)
 {
-    if (const auto ahead = clockAhead(m_parts.host.network(), request.peer); ahead.rounded != Duration{})
+    const auto ahead = clockAhead(m_parts.host.network(), request.peer);
+    if (ahead.rounded != Duration{} && !request.headers.find(web::nodeClockHeader))
         answer(api::convertToLabTime(request, m_parts.host.clock().now(), ahead, responder), responder);
     else
         answer(request, responder);
@@ -130,7 +129,7 @@ void Web::answer(const http::Request& request, const http::Responder& responder)
 {
     const auto path = percentDecode(request.path);
     if (request.method != "CONNECT") { // the mux, before anything is counted
-        const auto clean = api::cleanPath(path);
+        const auto clean = cleanUrlPath(path);
         if (clean == m_prefix + std::string(apiV2))
             return responder.send(api::redirectTo(301, request, clean + "/"));
         if (clean != path)

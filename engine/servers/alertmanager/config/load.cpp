@@ -123,7 +123,7 @@ Result<Config> loadConfig(std::string_view text, std::string_view file, MatcherM
     config.original = text;
     config.global = defaultSettings(globalSchema(), traits);
     if (root->isNull())
-        return tl::unexpected(Error{ErrorKind::InvalidInput, "no route provided in config", std::string(file)});
+        return std::unexpected(Error{ErrorKind::InvalidInput, "no route provided in config", std::string(file)});
 
     const auto folder = folderOf(file);
     ConfigErrors errors{std::string(file), mode, traits};
@@ -175,7 +175,7 @@ Result<Config> loadConfig(std::string_view text, std::string_view file, MatcherM
     if (!errors.any())
         validateConfig(config, hasRoute, *root, errors);
     if (errors.any())
-        return tl::unexpected(errors.asError());
+        return std::unexpected(errors.asError());
     config.warnings = std::move(errors.warnings());
     config.unknownKeys = errors.shape().unknownKeys();
     for (const UnknownKey& key : config.unknownKeys)

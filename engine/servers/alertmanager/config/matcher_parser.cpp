@@ -19,7 +19,7 @@ bool isNameStart(char c) { return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z
 
 bool isNamePart(char c) { return isNameStart(c) || (c >= '0' && c <= '9'); }
 
-tl::unexpected<Error> badFormat(std::string_view text)
+std::unexpected<Error> badFormat(std::string_view text)
 {
     return fail(ErrorKind::InvalidInput, "bad matcher format: " + std::string(text));
 }
@@ -73,7 +73,7 @@ bool split(std::string_view text, Parts& parts)
     return true;
 }
 
-tl::unexpected<Error> unescapedQuote(std::string_view raw)
+std::unexpected<Error> unescapedQuote(std::string_view raw)
 {
     return fail(ErrorKind::InvalidInput, "matcher value contains unescaped double quote: " + std::string(raw));
 }

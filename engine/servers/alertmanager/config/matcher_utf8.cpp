@@ -66,7 +66,7 @@ private:
     {
         return {kind, m_text.substr(start, m_at - start), from, m_column};
     }
-    tl::unexpected<Error> wrong(std::size_t start, int from, const std::string& what) const
+    std::unexpected<Error> wrong(std::size_t start, int from, const std::string& what) const
     {
         const auto text = std::string(m_text.substr(start, m_at - start));
         return fail(ErrorKind::InvalidInput,
@@ -270,7 +270,7 @@ Status Reader::readEnd()
 {
     if (m_hasBrace) {
         if (const auto brace = expect({Kind::CloseBrace}, "expected close brace"); !brace)
-            return tl::unexpected(brace.error());
+            return std::unexpected(brace.error());
     } else if (isNext(Kind::CloseBrace)) {
         return fail(ErrorKind::InvalidInput, "0:" + std::to_string(m_scanner.peek()->to) + ": }: expected opening brace");
     }
@@ -288,12 +288,12 @@ Result<std::vector<Matcher>> Reader::read()
 {
     std::vector<Matcher> matchers;
     if (!m_scanner.peek())
-        return tl::unexpected(m_scanner.peek().error());
+        return std::unexpected(m_scanner.peek().error());
     m_hasBrace = isNext(Kind::OpenBrace);
     if (m_hasBrace) {
         m_scanner.take();
         if (!m_scanner.peek())
-            return tl::unexpected(m_scanner.peek().error());
+            return std::unexpected(m_scanner.peek().error());
     }
     while (!isNext(Kind::End) && !isNext(Kind::CloseBrace)) {
         auto matcher = readMatcher();
@@ -306,7 +306,7 @@ Result<std::vector<Matcher>> Reader::read()
         const auto& next = m_scanner.peek();
         const bool isMore = next && (next->kind == Kind::Plain || next->kind == Kind::Quoted);
         if (!isMore && !isNext(Kind::End) && !isNext(Kind::CloseBrace))
-            return tl::unexpected(expect({}, "expected a matcher or close brace after comma").error());
+            return std::unexpected(expect({}, "expected a matcher or close brace after comma").error());
     }
     HALAB_TRY(readEnd());
     return matchers;
@@ -374,7 +374,7 @@ Result<model::Matcher> parseMatcher(std::string_view text, MatcherMode mode, Mat
     if (mode == MatcherMode::Fallback) {
         auto classic = parseMatcher(text);
         found = matcher_utf8::choose(text, std::move(found),
-            classic ? Result<std::vector<model::Matcher>>({std::move(*classic)}) : tl::unexpected(classic.error()), notices);
+            classic ? Result<std::vector<model::Matcher>>({std::move(*classic)}) : std::unexpected(classic.error()), notices);
     }
     HALAB_TRY(found);
     return std::move(found->front());

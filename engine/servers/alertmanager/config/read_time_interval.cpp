@@ -19,7 +19,7 @@ constexpr std::array<std::string_view, 7> weekdayNames{
 constexpr std::array<std::string_view, 12> monthNames{"january", "february", "march", "april", "may", "june", "july",
     "august", "september", "october", "november", "december"};
 
-tl::unexpected<Error> invalid(std::string message) { return fail(ErrorKind::InvalidInput, std::move(message)); }
+std::unexpected<Error> invalid(std::string message) { return fail(ErrorKind::InvalidInput, std::move(message)); }
 
 Result<int> number(const std::string& text)
 {

@@ -70,7 +70,7 @@ public:
         const auto deadline = host.clock().elapsed() + timeout;
         m_call = host.network().dial(to, timeout, [this, &host, to, context, deadline](auto plain) {
             if (!plain)
-                return finish(tl::unexpected(plain.error()));
+                return finish(std::unexpected(plain.error()));
             m_call = tls::connect(host.clock(), std::move(*plain), context, to.ip.toString(),
                 deadline - host.clock().elapsed(), [this](auto secret) { finish(std::move(secret)); });
         });
@@ -326,9 +326,9 @@ Result<TlsTransportParts> readParts(Host& host, const std::string& file)
         [&](const yaml::Node& node) { clientFiles = tls::readClientFiles(node, complaints, failure); });
     map.finish();
     if (failure)
-        return tl::unexpected(std::move(*failure));
+        return std::unexpected(std::move(*failure));
     if (!complaints.empty())
-        return tl::unexpected(complaints.asError());
+        return std::unexpected(complaints.asError());
     if (!hasServer)
         return fail(ErrorKind::InvalidInput, "missing 'tls_server_config' entry in the TLS configuration");
     const auto refuse = [](const char* side, const Error& error) {

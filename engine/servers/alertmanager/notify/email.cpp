@@ -61,7 +61,7 @@ public:
             add(key, rendering.text(settings.text(key)));
         add("html", rendering.html(settings.text("html")));
         if (rendering.error())
-            return tl::unexpected(*rendering.error());
+            return std::unexpected(*rendering.error());
         return Draft{.text = text, .shown = credentialsOf(settings).replaceIn(text)};
     }
 

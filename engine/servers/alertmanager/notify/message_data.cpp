@@ -24,20 +24,12 @@ Annotations common(const Alerts& alerts, const std::function<Annotations(const A
     return shared;
 }
 
-template <class Pairs> void writeMap(json::Writer& json, std::string_view key, const Pairs& pairs)
-{
-    json.key(key).beginObject();
-    for (const auto& [name, value] : pairs)
-        json.field(name, value);
-    json.endObject();
-}
-
 void writeAlert(json::Writer& json, const Alert& alert, Time now)
 {
     json.beginObject();
     json.field("status", alert.isResolvedAt(now) ? "resolved" : "firing");
-    writeMap(json, "labels", alert.labels);
-    writeMap(json, "annotations", alert.annotations);
+    json.key("labels").objectOf(alert.labels);
+    json.key("annotations").objectOf(alert.annotations);
     json.field("startsAt", std::string_view(formatRfc3339Nano(alert.startsAt)));
     json.field("endsAt", std::string_view(formatRfc3339Nano(alert.endsAt)));
     json.field("generatorURL", std::string_view(alert.generatorUrl));
@@ -85,11 +77,11 @@ std::string webhookBody(const MessageContext& context, const Alerts& all, const 
     json.endArray();
     if (form.traits.hasNotificationReason)
         json.field("notification_reason", std::string_view(context.reason));
-    message_data::writeMap(json, "groupLabels", context.groupLabels);
-    message_data::writeMap(json, "commonLabels", commonLabels(alerts));
-    message_data::writeMap(json, "commonAnnotations", commonAnnotations(alerts));
+    json.key("groupLabels").objectOf(context.groupLabels);
+    json.key("commonLabels").objectOf(commonLabels(alerts));
+    json.key("commonAnnotations").objectOf(commonAnnotations(alerts));
     if (form.traits.hasRouteLabels)
-        message_data::writeMap(json, "routeLabels", context.routeLabels);
+        json.key("routeLabels").objectOf(context.routeLabels);
     json.field("externalURL", std::string_view(context.externalUrl));
     json.field("version", form.version);
     json.field("groupKey", std::string_view(context.groupKey));

@@ -99,7 +99,7 @@ private:
         functions.at("routeLabels").call = [&](const gotemplate::ValueList& arguments) -> Result<gotemplate::Value> {
             const auto& name = *arguments.front().as<std::string>();
             if (other)
-                return other(name).map([](std::string value) { return gotemplate::Value(std::move(value)); });
+                return other(name).transform([](std::string value) { return gotemplate::Value(std::move(value)); });
             const auto* labels = data.field("RouteLabels");
             const bool isThere = labels != nullptr && labels->mapping()->entries.contains(name);
             return isThere ? labels->mapping()->entries.at(name) : gotemplate::Value("");

@@ -176,7 +176,7 @@ template <bool mustSucceed> Result<Value> toDate(const ValueList& arguments)
 {
     const auto parsed = gotemplate::parseTime(text(arguments, 0), text(arguments, 1));
     if (mustSucceed && !parsed)
-        return tl::unexpected(parsed.error());
+        return std::unexpected(parsed.error());
     return Value(gotemplate::types::time, parsed.value_or(gotemplate::GoTime()));
 }
 

@@ -1,23 +1,12 @@
 // The page of one Alertmanager. Talks to its API v2 and to nothing else. Everything that comes from there is foreign:
 // it reaches the page as text alone (textContent), never as markup.
-import {attempt, byId, changed, fill, fillList, leadsSomewhere, linkTo, localTime, make, quote, span, timeElement,
-  visible}
-  from './lib/page.js';
+import {byId, follow, linkTo, listItems, make, now, quote, reconcile, request, setText, span, timeElement, updateLab,
+  utcTime} from './lib/page.js';
 
-const refreshMilliseconds = 10000;
-
+/* Rejects with the server's message. The error has a `status` if the server has answered. */
 async function call(method, path, body) {
-  const options = {method, cache: 'no-store'};
-  if (body !== undefined) {
-    options.headers = {'Content-Type': 'application/json'};
-    options.body = JSON.stringify(body);
-  }
-  let response;
-  try {
-    response = await fetch('api/v2/' + path, options);
-  } catch {
-    throw new Error('This Alertmanager does not answer.');
-  }
+  const response = await request('api/v2/' + path,
+    {method, ...(body && {headers: {'Content-Type': 'application/json'}, body: JSON.stringify(body)})});
   const text = await response.text();
   let value = null;
   try {
@@ -27,7 +16,7 @@ async function call(method, path, body) {
   }
   if (response.ok) return value;
   const message = typeof value === 'string' ? value : value && value.message;
-  throw new Error(message || response.status + ' ' + response.statusText);
+  throw Object.assign(new Error(message || response.status + ' ' + response.statusText), {status: response.status});
 }
 
 const unitSeconds = {s: 1, m: 60, h: 3600, d: 86400, w: 604800};
@@ -77,6 +66,7 @@ function parseMatcher(text) {
 /* State of the page */
 let filter = {text: '', receiver: '', silenced: false, inhibited: false, muted: false};
 let wantedSilence = ''; // that an address names, until it is shown
+let silenceToExpire = ''; // whose button has been pressed once
 
 /* Alerts */
 function labelChips(labels, addsToFilter) {
@@ -101,25 +91,22 @@ const notesOf = (annotations) => Object.entries(annotations || {}).map(([name, v
 
 function alertItem(alert, key) {
   const {state, silencedBy, inhibitedBy, mutedBy} = alert.status;
-  const since = 'since ' + span(Date.now() - Date.parse(alert.startsAt));
+  const since = 'since ' + span(now() - Date.parse(alert.startsAt));
   const why = [];
   if (silencedBy.length) why.push('silenced by ' + silencedBy.join(', '));
   if (inhibitedBy.length) why.push('inhibited by ' + inhibitedBy.join(', '));
   if (mutedBy && mutedBy.length) why.push('muted by the time interval ' + mutedBy.join(', '));
-  return make('div', {class: 'item'},
+  return make('div', {class: 'item', 'data-key': key},
     make('div', {class: 'what'},
       make('span', {class: 'state ' + state}, state), ' ',
       make('span', {class: 'quiet', title: alert.startsAt}, since),
       why.length ? make('p', {class: 'quiet'}, why.join('; ')) : null,
       labelChips(alert.labels, true), ...notesOf(alert.annotations), sourceLink(alert.generatorURL)),
     make('p', {class: 'actions'}, make('button', {type: 'button', 'data-key': 'silence ' + key,
-      onclick: () => openForm(matchersOf(alert.labels))}, 'Silence')));
+      onclick: () => goToForm(matchersOf(alert.labels))}, 'Silence')));
 }
 
-function sourceLink(url) {
-  if (!url) return null;
-  return make('p', {class: 'quiet'}, leadsSomewhere(url) ? linkTo(url, 'source') : 'source: ' + url);
-}
+const sourceLink = (url) => url ? make('p', {class: 'quiet'}, linkTo(url, 'source', 'source: ' + url)) : null;
 
 const matchersOf = (labels) =>
   Object.entries(labels).map(([name, value]) => ({name, value, isRegex: false, isEqual: true}));
@@ -127,7 +114,7 @@ const matchersOf = (labels) =>
 function groupCard(group) {
   const labels = Object.entries(group.labels).map(([name, value]) => nameText(name) + '=' + quote(value)).join(', ');
   const count = group.alerts.length === 1 ? '1 alert' : group.alerts.length + ' alerts';
-  return make('article', {class: 'card'},
+  return make('article', {class: 'card', 'data-key': group.receiver.name + labels},
     make('h2', {}, labels || 'Not grouped'),
     make('p', {class: 'quiet'}, count + ' for receiver ' + group.receiver.name),
     ...group.alerts.map((alert) => alertItem(alert, group.receiver.name + alert.fingerprint)));
@@ -141,12 +128,24 @@ async function showAlerts() {
   query.set('active', 'true');
   for (const one of splitMatchers(filter.text)) query.append('filter', one);
   if (filter.receiver) query.set('receiver', escapeRegex(filter.receiver));
-  const groups = await call('GET', 'alerts/groups?' + query);
+  let groups = [], filterError = '';
+  try {
+    groups = await call('GET', 'alerts/groups?' + query);
+  } catch (error) {
+    if (error.status !== 400) throw error;
+    filterError = error.message;
+  }
+  showFieldError(byId('filter-text'), filterError);
   const prints = new Set(groups.flatMap((group) => group.alerts.map((alert) => alert.fingerprint)));
   byId('alert-count').textContent = prints.size;
-  if (!changed('groups', [groups, Math.floor(Date.now() / 60000)])) return;
-  if (groups.length) fill(byId('groups'), ...groups.map(groupCard));
-  else fill(byId('groups'), make('p', {class: 'empty'}, 'No alerts to show.'));
+  reconcile(byId('groups'), groups.map(groupCard), 'No alerts to show.');
+}
+
+/* Shows `text` in the element after `input`. Returns true if there is an error. */
+function showFieldError(input, text) {
+  setText(input.nextElementSibling, text);
+  input.setAttribute('aria-invalid', Boolean(text));
+  return Boolean(text);
 }
 
 const escapeRegex = (text) => text.replace(/[.*+?^${}()|[\]\\]/g, '\\$&');
@@ -161,17 +160,17 @@ function applyFilter() {
 /* Silences */
 function silenceItem(silence) {
   const state = silence.status.state;
-  const now = Date.now();
-  const until = state === 'expired' ? 'expired ' + span(now - Date.parse(silence.endsAt)) + ' ago'
-    : state === 'pending' ? 'starts in ' + span(Date.parse(silence.startsAt) - now)
-    : span(Date.parse(silence.endsAt) - now) + ' left';
+  const until = state === 'expired' ? span(now() - Date.parse(silence.endsAt)) + ' ago'
+    : state === 'pending' ? 'starts in ' + span(Date.parse(silence.startsAt) - now())
+    : span(Date.parse(silence.endsAt) - now()) + ' left';
   const matchers = make('ul', {class: 'chips'}, ...silence.matchers.map((matcher) =>
     make('li', {}, make('span', {class: 'chip'}, matcherText(matcher)))));
   const again = make('button', {type: 'button', 'data-key': 'again ' + silence.id,
-    onclick: () => openForm(silence.matchers, silence.comment, silence.annotations)}, 'Create again');
+    onclick: () => goToForm(silence.matchers, silence.comment, silence.annotations)}, 'Create again');
   const end = make('button', {type: 'button', 'data-key': 'expire ' + silence.id, 'data-expire': silence.id,
-    onclick: (event) => expireSilence(silence.id, event.currentTarget)}, 'Expire');
-  return make('article', {class: 'card silence', 'data-silence': silence.id, tabindex: '-1'},
+    onclick: (event) => expireSilence(silence.id, event.currentTarget), onblur: () => { silenceToExpire = ''; }},
+  silenceToExpire === silence.id ? 'Expire now?' : 'Expire');
+  return make('article', {class: 'card silence', 'data-key': silence.id, 'data-silence': silence.id, tabindex: '-1'},
     make('div', {class: 'item'},
       make('div', {class: 'what'},
         make('span', {class: 'state ' + state}, state), ' ', make('span', {class: 'quiet'}, until),
@@ -186,44 +185,37 @@ function silenceItem(silence) {
 async function showSilences() {
   const silences = await call('GET', 'silences');
   byId('silence-count').textContent = silences.filter((one) => one.status.state === 'active').length;
-  const named = silences.find((one) => one.id === wantedSilence);
-  if (named) byId('silence-state').value = named.status.state === 'expired' ? 'expired' : '';
+  if (wantedSilence) byId('silence-state').value = '';
   const wanted = byId('silence-state').value;
-  const list = silences.filter(({status}) => wanted ? status.state === wanted : status.state !== 'expired');
-  if (changed('silences', [list, wanted, Math.floor(Date.now() / 60000)])) {
-    if (list.length) fill(byId('silence-list'), ...list.map(silenceItem));
-    else fill(byId('silence-list'), make('p', {class: 'empty'}, 'No silences to show.'));
-  }
+  const list = silences.filter(({status}) => !wanted || status.state === wanted);
+  reconcile(byId('silence-list'), list.map(silenceItem), 'No silences to show.');
   if (!wantedSilence) return;
   const card = [...byId('silence-list').children].find((one) => one.dataset.silence === wantedSilence);
   if (card) card.focus();
-  else byId('notice').textContent = visible('This node knows no silence ' + wantedSilence + '.');
+  else setText(byId('notice'), 'This node knows no silence ' + wantedSilence + '.');
   wantedSilence = '';
 }
 
 /* The first press asks, the second does it. */
 async function expireSilence(id, button) {
-  if (!button.dataset.sure) {
-    button.dataset.sure = 'yes';
+  if (silenceToExpire !== id) {
+    silenceToExpire = id;
     button.textContent = 'Expire now?';
-    button.addEventListener('blur', () => {
-      delete button.dataset.sure;
-      button.textContent = 'Expire';
-    }, {once: true});
     return;
   }
-  byId('new-silence').focus(); // before the requests: by the time they return, the user may be typing elsewhere
-  await attempt(async () => {
-    await call('DELETE', 'silence/' + encodeURIComponent(id));
-    byId('notice').textContent = 'Silence ' + id + ' has expired.';
-    await refresh();
-  });
+  silenceToExpire = '';
+  byId('new-silence').focus({preventScroll: true}); // by the time the request returns, the user may be typing elsewhere
+  const outcome = await call('DELETE', 'silence/' + encodeURIComponent(id))
+    .then(() => 'has expired.', (error) => 'was not expired. ' + error.message);
+  setText(byId('notice'), 'Silence ' + id + ' ' + outcome);
+  refresh();
 }
 
 /* The form */
 function addMatcher(matcher) {
   const row = make('div', {class: 'matcher'},
-    make('label', {}, 'Label', make('input', {class: 'name', required: '', spellcheck: 'false', value: matcher.name})),
+    make('label', {}, 'Label', make('input', {class: 'name', spellcheck: 'false', value: matcher.name}),
+      make('span', {class: 'error', role: 'alert'})),
     make('label', {class: 'operator'}, 'Is', make('select', {class: 'operator'},
       ...operators.map((one) => make('option', one === operatorOf(matcher) ? {selected: ''} : {}, one)))),
     make('label', {}, 'Value', make('input', {class: 'value', spellcheck: 'false', value: matcher.value})),
@@ -246,14 +238,21 @@ function readMatchers() {
 }
 
 let formAnnotations = {}; // go with a silence that is created again
-function openForm(matchers, comment, annotations) {
-  formAnnotations = annotations || {};
+
+/* The form has an address of its own, so that Back closes it and a reload opens it again. */
+function goToForm(matchers, comment = '', annotations = {}) {
+  history.pushState(null, '', '#/silences/new?' + new URLSearchParams({filter: matchers.map(matcherText).join(), comment}));
+  openAddress();
+  formAnnotations = annotations;
+}
+
+function openForm(matchers, comment) {
+  formAnnotations = {};
   byId('matchers').replaceChildren();
   for (const matcher of matchers.length ? matchers : [{name: '', value: ''}]) addMatcher(matcher);
-  byId('silence-comment').value = comment || '';
-  byId('silence-form').hidden = false;
-  byId('notice').textContent = '';
-  show('silences');
+  byId('silence-comment').value = comment;
+  for (const input of byId('silence-form').querySelectorAll('.fields input')) showFieldError(input, '');
+  setText(byId('form-error'), '');
   const first = matchers.length ? byId('silence-author') : byId('matchers').querySelector('input');
   first.focus();
   first.scrollIntoView({block: 'center'});
@@ -261,7 +260,8 @@ function openForm(matchers, comment, annotations) {
 }
 
 function closeForm() {
-  byId('silence-form').hidden = true;
+  history.replaceState(null, '', '#/silences');
+  openAddress();
   byId('new-silence').focus();
 }
 
@@ -270,7 +270,7 @@ let previewNumber = 0;
 async function preview() {
   const number = ++previewNumber;
   const matchers = readMatchers().filter((one) => one.name);
-  let text = '';
+  let text = '', problem = '';
   if (matchers.length) {
     const query = new URLSearchParams();
     for (const matcher of matchers) query.append('filter', matcherText(matcher));
@@ -278,75 +278,100 @@ async function preview() {
       const alerts = await call('GET', 'alerts?' + query);
       text = alerts.length === 1 ? 'Fits 1 alert now.' : 'Fits ' + alerts.length + ' alerts now.';
     } catch (error) {
-      text = error.message;
+      problem = error.message;
     }
   }
-  if (number === previewNumber) byId('preview').textContent = text;
+  if (number !== previewNumber) return;
+  setText(byId('preview'), text);
+  setText(byId('matchers-error'), problem);
 }
 
+function durationError(text) {
+  const weeksMax = 5200;
+  if (!/^([0-9]+[smhdw])+$/.test(text)) return 'Write a duration such as 2h or 1h30m. The units are s, m, h, d and w.';
+  const duration = parseDuration(text);
+  return duration > 0 && duration <= weeksMax * unitSeconds.w * 1000 ? '' : 'Use a duration from 1s to ' + weeksMax + 'w.';
+}
+
+/* Shows an error beside each field that has one, and moves the focus to the first. Returns true if there is none. */
+function validateForm() {
+  const required = (input, text) => [input, input.value.trim() ? '' : text];
+  const invalid = [
+    ...[...byId('matchers').querySelectorAll('.name')].map((input) => required(input, 'Name a label.')),
+    [byId('silence-duration'), durationError(byId('silence-duration').value.trim())],
+    required(byId('silence-author'), 'Write your name.'),
+    required(byId('silence-comment'), 'Write why this silence is needed.'),
+  ].filter(([input, text]) => showFieldError(input, text));
+  if (invalid.length) invalid[0][0].focus();
+  return !invalid.length;
+}
+
+/* The button stays disabled until the node has answered, however long that takes, so no silence is created twice. */
 async function createSilence() {
-  const now = Date.now();
-  const silence = {matchers: readMatchers(), startsAt: new Date(now).toISOString(),
-    endsAt: new Date(now + parseDuration(byId('silence-duration').value)).toISOString(),
-    createdBy: byId('silence-author').value, comment: byId('silence-comment').value};
+  const button = byId('create-silence');
+  if (button.disabled || !validateForm()) return;
+  const silence = {matchers: readMatchers(), createdBy: byId('silence-author').value, comment: byId('silence-comment').value};
   if (Object.keys(formAnnotations).length) silence.annotations = formAnnotations;
-  await attempt(async () => {
-    const {silenceID} = await call('POST', 'silences', silence);
-    byId('notice').textContent = 'Silence ' + silenceID + ' was created.';
+  const duration = parseDuration(byId('silence-duration').value);
+  Object.assign(button, {disabled: true, textContent: 'Waiting for the node…'});
+  setText(byId('form-error'), '');
+  try {
+    await updateLab();
+    const {silenceID} = await call('POST', 'silences',
+      {...silence, startsAt: new Date(now()).toISOString(), endsAt: new Date(now() + duration).toISOString()});
     closeForm();
-    await refresh();
-  });
+    setText(byId('notice'), 'Silence ' + silenceID + ' was created.');
+    refresh();
+  } catch (error) {
+    const place = byId(error.status === 400 ? 'matchers-error' : 'form-error'); // the other fields were validated
+    setText(place, error.message);
+    place.scrollIntoView({block: 'nearest'});
+  }
+  Object.assign(button, {disabled: false, textContent: 'Create'});
 }
 
 /* Status */
 async function showStatus() {
-  const status = await call('GET', 'status');
-  const receivers = await call('GET', 'receivers');
-  const cluster = status.cluster;
-  byId('node').textContent = cluster.status === 'disabled' ? 'not clustered'
-    : 'cluster ' + cluster.status + ', ' + cluster.peers.length + (cluster.peers.length === 1 ? ' member' : ' members');
+  const [status, receivers] = await Promise.all([call('GET', 'status'), call('GET', 'receivers')]);
+  const {cluster, versionInfo: version} = status;
+  setText(byId('node'), cluster.status === 'disabled' ? 'not clustered'
+    : 'cluster ' + cluster.status + ', ' + cluster.peers.length + (cluster.peers.length === 1 ? ' member' : ' members'));
+  setText(byId('spoken'), version.version);
   fillReceivers(receivers);
-  if (!changed('status', [status, receivers])) return;
-  const version = status.versionInfo;
-  byId('spoken').textContent = version.version;
-  fillList(byId('version'), [['Speaks as', 'Alertmanager ' + version.version], ['Is', version.revision],
-    ['Up since', localTime(status.uptime)]]);
-  fillList(byId('cluster'), [['Status', cluster.status], ...(cluster.name ? [['Name', cluster.name]] : [])]);
-  fill(byId('peers'), ...(cluster.peers.length ? [make('table', {},
+  reconcile(byId('version'), listItems([['Speaks as', 'Alertmanager ' + version.version], ['Is', version.revision],
+    ['Up since', utcTime(status.uptime)]]));
+  reconcile(byId('cluster'), listItems([['Status', cluster.status], ...(cluster.name ? [['Name', cluster.name]] : [])]));
+  reconcile(byId('peers'), cluster.peers.length ? [make('table', {},
     make('thead', {}, make('tr', {}, make('th', {}, 'Member'), make('th', {}, 'Address'))),
     make('tbody', {}, ...cluster.peers.map((peer) =>
-      make('tr', {}, make('td', {}, peer.name), make('td', {}, peer.address)))))] : []));
-  fill(byId('receivers'), ...receivers.map(({name, labels}) => {
+      make('tr', {}, make('td', {}, peer.name), make('td', {}, peer.address)))))] : []);
+  reconcile(byId('receivers'), receivers.map(({name, labels}) => {
     const {name: own, ...others} = labels || {};
     return make('li', {}, name, Object.keys(others).length ? labelChips(others, false) : null);
   }));
-  byId('config').textContent = status.config.original;
+  setText(byId('config'), status.config.original);
 }
 
 function fillReceivers(receivers) {
   const select = byId('filter-receiver');
-  if (!changed('receivers', receivers)) return;
-  const chosen = filter.receiver;
-  fill(select, make('option', {value: ''}, 'all'),
-    ...receivers.map(({name}) => make('option', {value: name}, name)));
-  select.value = receivers.some(({name}) => name === chosen) ? chosen : '';
+  reconcile(select, [make('option', {value: ''}, 'all'), ...receivers.map(({name}) => make('option', {value: name}, name))]);
+  const chosen = receivers.some(({name}) => name === filter.receiver) ? filter.receiver : '';
+  if (select.value !== chosen) select.value = chosen;
 }
 
-/* The whole */
-const refresh = () => attempt(() => Promise.all([showStatus(), showAlerts(), showSilences()]));
-
-/* The page's own addresses (#alerts), and those of the original's page, which notifications carry:
+/* Shows the view that the address names. The addresses are those of the original's page, which notifications carry:
    #/alerts?receiver=…&filter={…}, #/silences/new?filter={…}, #/silences/ID. */
 function openAddress() {
   const [path, query] = location.hash.replace(/^#\/?/, '').split(/\?(.*)/s);
   const [view, what] = path.split('/');
   const parameters = new URLSearchParams(query || '');
   const text = (parameters.get('filter') || '').trim().replace(/^\{(.*)\}$/s, '$1');
-  if (view === 'silences' && what === 'new') {
-    const matchers = splitMatchers(text).map(parseMatcher).filter((one) => one);
-    return openForm(matchers, parameters.get('comment') || '');
-  }
-  if (view === 'silences' && what) wantedSilence = new URLSearchParams('id=' + what).get('id');
+  const isForm = view === 'silences' && what === 'new';
+  show(['silences', 'status'].includes(view) ? view : 'alerts');
+  setText(byId('notice'), '');
+  byId('silence-form').hidden = !isForm;
+  if (isForm) openForm(splitMatchers(text).map(parseMatcher).filter((one) => one), parameters.get('comment') || '');
+  else if (view === 'silences' && what) wantedSilence = new URLSearchParams('id=' + what).get('id');
   if (view === 'alerts' && query) {
     const isOn = (name) => parameters.get(name) === 'true';
     // A receiver's name comes as an expression: web\.hook.
@@ -354,22 +379,20 @@ function openAddress() {
       inhibited: isOn('inhibited'), muted: isOn('muted')};
     byId('filter-text').value = text;
     for (const name of ['silenced', 'inhibited', 'muted']) byId('filter-' + name).checked = filter[name];
-    byId('filter-receiver').value = filter.receiver; // where the receivers are known; else when they are
   }
-  show(sections.includes(view) ? view : 'alerts', true);
 }
 
-function show(name, isAddressed) {
+function show(name) {
   for (const section of document.querySelectorAll('[data-section]')) section.hidden = section.dataset.section !== name;
-  for (const button of document.querySelectorAll('[data-view]')) {
-    if (button.dataset.view === name) button.setAttribute('aria-current', 'page');
-    else button.removeAttribute('aria-current');
+  for (const link of document.querySelectorAll('[data-view]')) {
+    if (link.dataset.view === name) link.setAttribute('aria-current', 'page');
+    else link.removeAttribute('aria-current');
   }
-  if (!isAddressed && location.hash !== '#' + name) history.replaceState(null, '', '#' + name);
 }
 
-for (const button of document.querySelectorAll('[data-view]'))
-  button.addEventListener('click', () => show(button.dataset.view));
+openAddress();
+const refresh = follow(() => Promise.all([showStatus(), showAlerts(), showSilences()]));
+
 byId('filter').addEventListener('submit', (event) => {
   event.preventDefault();
   applyFilter();
@@ -377,7 +400,7 @@ byId('filter').addEventListener('submit', (event) => {
 for (const id of ['filter-receiver', 'filter-silenced', 'filter-inhibited', 'filter-muted'])
   byId(id).addEventListener('change', applyFilter);
 byId('silence-state').addEventListener('change', refresh);
-byId('new-silence').addEventListener('click', () => openForm([]));
+byId('new-silence').addEventListener('click', () => goToForm([]));
 byId('cancel-silence').addEventListener('click', closeForm);
 byId('add-matcher').addEventListener('click', () => addMatcher({name: '', value: ''}).querySelector('input').focus());
 byId('matchers').addEventListener('input', preview);
@@ -388,12 +411,7 @@ byId('silence-form').addEventListener('submit', (event) => {
 document.addEventListener('keydown', (event) => {
   if (event.key === 'Escape' && !byId('silence-form').hidden) closeForm();
 });
-
-const sections = ['alerts', 'silences', 'status'];
-openAddress();
-refresh();
 addEventListener('hashchange', () => {
   openAddress();
   refresh();
 });
-setInterval(() => document.hidden || refresh(), refreshMilliseconds);

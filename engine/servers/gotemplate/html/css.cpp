@@ -94,8 +94,6 @@ const char* replacement(char c)
 
 } // namespace css_detail
 
-bool isHexDigit(char c) { return (c >= '0' && c <= '9') || (c >= 'a' && c <= 'f') || (c >= 'A' && c <= 'F'); }
-
 std::string decodeCss(std::string_view text)
 {
     std::string out;

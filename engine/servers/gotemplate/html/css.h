@@ -11,6 +11,5 @@ namespace halab::gotemplate::html {
 std::string decodeCss(std::string_view text);
 /// Whether the text ends in this word (in lower case), not in a longer one.
 bool endsWithCssKeyword(std::string_view text, std::string_view keyword);
-bool isHexDigit(char c);
 
 } // namespace halab::gotemplate::html

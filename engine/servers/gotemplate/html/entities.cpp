@@ -1,4 +1,5 @@
 #include "base/utf8.h"
+#include "base/ascii.h"
 #include "gotemplate/html/css.h"
 #include "gotemplate/html/escapers.h"
 

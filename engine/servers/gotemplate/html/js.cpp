@@ -1,5 +1,7 @@
 #include "gotemplate/html/js.h"
 
+#include "base/ascii.h"
+#include "base/hash.h"
 #include "base/utf8.h"
 #include "gotemplate/format.h"
 #include "gotemplate/html.h"
@@ -54,9 +56,7 @@ std::string escape(std::string_view text, bool regexp)
             out += "\\r";
         } else if (c == '\0' || c == '\v' || std::string_view("\"&'+<>").find(c) != std::string_view::npos
             || (c == '`' && !regexp)) {
-            static constexpr std::string_view digits = "0123456789abcdef";
-            out += "\\u00";
-            out += {digits[static_cast<std::size_t>(c >> 4)], digits[static_cast<std::size_t>(c & 0xf)]};
+            out += "\\u00" + toHex({&c, 1});
         } else if (c == '/' || c == '\\'
             || (regexp && std::string_view("$()*-.?[]^{|}").find(c) != std::string_view::npos)) {
             out += {'\\', c};
@@ -102,9 +102,7 @@ bool isJsType(std::string_view mimeType)
     constexpr std::string_view spaces = " \t\n\v\f\r";
     const auto first = std::min(mimeType.find_first_not_of(spaces), mimeType.size());
     mimeType = mimeType.substr(first, mimeType.find_last_not_of(spaces) + 1 - first);
-    std::string lower(mimeType);
-    for (char& c : lower)
-        c = c >= 'A' && c <= 'Z' ? static_cast<char>(c + 0x20) : c;
+    const auto lower = lowerAscii(std::string(mimeType));
     static constexpr std::array<std::string_view, 18> known{"application/ecmascript", "application/javascript",
         "application/json", "application/ld+json", "application/x-ecmascript", "application/x-javascript", "module",
         "text/ecmascript", "text/javascript", "text/javascript1.0", "text/javascript1.1", "text/javascript1.2",

@@ -22,9 +22,6 @@ std::size_t endOfSpace(std::string_view text, std::size_t from = 0)
     return std::min(text.find_first_not_of(htmlSpaces, from), text.size());
 }
 
-bool isAsciiLetter(char c) { return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z'); }
-bool isAsciiAlphaNumeric(char c) { return isAsciiLetter(c) || (c >= '0' && c <= '9'); }
-
 std::string quotedStart(std::string_view text)
 {
     std::size_t end = 0;
@@ -84,9 +81,9 @@ std::size_t endOfTagName(std::string_view text, std::size_t from)
     auto end = from + 1;
     while (end < text.size()) {
         const char c = text[end];
-        if (isAsciiAlphaNumeric(c))
+        if (isAsciiAlphanumeric(c))
             ++end;
-        else if ((c == ':' || c == '-') && end + 1 < text.size() && isAsciiAlphaNumeric(text[end + 1]))
+        else if ((c == ':' || c == '-') && end + 1 < text.size() && isAsciiAlphanumeric(text[end + 1]))
             end += 2;
         else
             break;

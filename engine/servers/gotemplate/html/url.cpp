@@ -1,4 +1,6 @@
 #include "gotemplate/html/css.h"
+#include "base/ascii.h"
+#include "base/hash.h"
 #include "gotemplate/html/escapers.h"
 
 #include <algorithm>
@@ -10,17 +12,12 @@ namespace halab::gotemplate::html {
 
 namespace url_detail {
 
-bool isAsciiAlphaNumeric(char c)
-{
-    return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9');
-}
-
 bool isHtmlSpace(char c) { return c == '\t' || c == '\n' || c == '\f' || c == '\r' || c == ' '; }
 
 bool stays(std::string_view text, std::size_t i, bool normalize)
 {
     const char c = text[i];
-    if (isAsciiAlphaNumeric(c) || c == '-' || c == '.' || c == '_' || c == '~')
+    if (isAsciiAlphanumeric(c) || c == '-' || c == '.' || c == '_' || c == '~')
         return true;
     if (c == '%')
         return normalize && i + 2 < text.size() && isHexDigit(text[i + 1]) && isHexDigit(text[i + 2]);
@@ -29,14 +26,12 @@ bool stays(std::string_view text, std::size_t i, bool normalize)
 
 std::string process(std::string_view text, bool normalize)
 {
-    static constexpr std::string_view digits = "0123456789abcdef";
     std::string out;
     for (std::size_t i = 0; i < text.size(); ++i) {
-        const auto byte = static_cast<unsigned char>(text[i]);
         if (stays(text, i, normalize))
             out += text[i];
         else
-            out += {'%', digits[byte >> 4], digits[byte & 0xf]};
+            out += '%' + toHex(text.substr(i, 1));
     }
     return out;
 }
@@ -66,7 +61,7 @@ std::string srcsetElement(std::string_view element)
     const auto url = element.substr(begin, end - begin);
     const auto size = element.substr(end);
     const bool sizeIsPlain
-        = std::all_of(size.begin(), size.end(), [](char c) { return isHtmlSpace(c) || isAsciiAlphaNumeric(c); });
+        = std::all_of(size.begin(), size.end(), [](char c) { return isHtmlSpace(c) || isAsciiAlphanumeric(c); });
     if (!isSafe(url) || !sizeIsPlain)
         return std::string("#") + filterFailsafe;
     return std::string(element.substr(0, begin)).append(process(url, true)).append(size);

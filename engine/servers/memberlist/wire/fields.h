@@ -45,12 +45,6 @@ template <std::unsigned_integral T> void readValue(msgpack::Reader& in, T& v)
 }
 inline void readValue(msgpack::Reader& in, std::int64_t& v) { v = in.integer(); }
 
-std::string printValue(std::string_view bytes);
-inline std::string printValue(const std::string& v) { return printValue(std::string_view(v)); }
-inline std::string printValue(const std::optional<std::string>& v) { return v ? printValue(*v) : "nil"; }
-inline std::string printValue(bool v) { return v ? "true" : "false"; }
-template <std::integral T> std::string printValue(T v) { return std::to_string(v); }
-
 } // namespace detail
 
 /// Appends the map of a message's fields.
@@ -120,20 +114,6 @@ template <class Message> Result<Message> decode(std::string_view body)
     if (!in.ok())
         return fail(ErrorKind::InvalidInput, in.problem());
     return message;
-}
-
-/// "ping{SeqNo: 1, Node: 01M8…}": for logs, tests and people.
-template <class Message> std::string toString(const Message& message)
-{
-    std::string out(messageName(Message::type));
-    const char* separator = "{";
-    Message::fields(message, [&](std::string_view name, const auto& value, Presence presence = Presence::Always) {
-        if (presence == Presence::OmitEmpty && value == std::remove_cvref_t<decltype(value)>{})
-            return;
-        out.append(separator).append(name).append(": ").append(detail::printValue(value));
-        separator = ", ";
-    });
-    return out + "}";
 }
 
 } // namespace halab::memberlist::wire

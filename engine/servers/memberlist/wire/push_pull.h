@@ -60,6 +60,5 @@ struct PushPull {
 };
 
 std::string encode(const PushPull& state);
-std::string toString(const PushPull& state);
 
 } // namespace halab::memberlist::wire

@@ -49,14 +49,6 @@ std::string encode(const PushPull& state)
     return out += state.userState;
 }
 
-std::string toString(const PushPull& state)
-{
-    std::string out = std::string("push_pull{Join: ") + (state.join ? "true" : "false");
-    for (const auto& node : state.nodes)
-        out += ", " + toString(node);
-    return out + ", " + std::to_string(state.userState.size()) + " bytes of user state}";
-}
-
 std::string encodeForPacket(const UserMessage& message)
 {
     return std::string(1, static_cast<char>(MessageType::User)) + message.payload;

@@ -14,7 +14,7 @@ namespace {
 
 ApiResult adminDisabled()
 {
-    return tl::unexpected(ApiError{ApiErrorType::Unavailable, "admin APIs disabled"});
+    return std::unexpected(ApiError{ApiErrorType::Unavailable, "admin APIs disabled"});
 }
 
 /// The words of Go's strconv.ParseBool.
@@ -48,7 +48,7 @@ ApiResult Api::deleteSeries(const ApiParameters& parameters, const http::PathPar
         const Status deleted
             = m_sources.services.head.deleteSamples(*matchers, start->milliseconds(), end->milliseconds());
         if (!deleted)
-            return tl::unexpected(ApiError{ApiErrorType::Internal, deleted.error().message});
+            return std::unexpected(ApiError{ApiErrorType::Internal, deleted.error().message});
     }
     return std::string();
 }
@@ -70,7 +70,7 @@ ApiResult Api::snapshot(const ApiParameters& parameters, const http::PathParamet
     if (!skipHead.empty() && !isGoBoolean(skipHead))
         return invalidParameter("skip_head",
             "unable to parse boolean: strconv.ParseBool: parsing " + goQuote(skipHead) + ": invalid syntax");
-    return tl::unexpected(ApiError{ApiErrorType::Internal,
+    return std::unexpected(ApiError{ApiErrorType::Internal,
         "create snapshot: this version keeps its samples in memory and in its log, and writes no blocks"});
 }
 

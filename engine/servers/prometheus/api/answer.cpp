@@ -51,7 +51,7 @@ int apiStatus(ApiErrorType type)
 
 } // namespace
 
-tl::unexpected<ApiError> invalidParameter(std::string_view name, std::string_view message)
+std::unexpected<ApiError> invalidParameter(std::string_view name, std::string_view message)
 {
     return badData("invalid parameter " + goQuote(name) + ": " + std::string(message));
 }
@@ -105,10 +105,7 @@ std::string annotationFields(const promql::Annotations& annotations, std::string
 
 http::Response plainError(int status, std::string_view text)
 {
-    http::Response response;
-    response.status = status;
-    response.headers = {{"Content-Type", "text/plain; charset=utf-8"}, {"X-Content-Type-Options", "nosniff"}};
-    response.body = std::string(text) + "\n";
+    auto response = http::plainErrorResponse(status, std::string(text) + "\n");
     response.compression = http::Compression::Never;
     return response;
 }

@@ -30,14 +30,14 @@ struct ApiError {
 };
 
 /// The JSON of `data`; empty for an answer without a body (204).
-using ApiResult = tl::expected<std::string, ApiError>;
+using ApiResult = std::expected<std::string, ApiError>;
 
-inline tl::unexpected<ApiError> badData(std::string message)
+inline std::unexpected<ApiError> badData(std::string message)
 {
-    return tl::unexpected(ApiError{ApiErrorType::BadData, std::move(message)});
+    return std::unexpected(ApiError{ApiErrorType::BadData, std::move(message)});
 }
 /// invalid parameter "NAME": MESSAGE
-tl::unexpected<ApiError> invalidParameter(std::string_view name, std::string_view message);
+std::unexpected<ApiError> invalidParameter(std::string_view name, std::string_view message);
 
 /// `annotations`: what annotationFields gave.
 http::Response apiResponse(const ApiResult& result, std::string_view annotations = {});

@@ -68,7 +68,7 @@ public:
 
 private:
     using Method = ApiResult (Api::*)(const ApiParameters&, const http::PathParameters&) const;
-    using Plan = tl::expected<QueryPlan, ApiError> (Api::*)(const ApiParameters&) const;
+    using Plan = std::expected<QueryPlan, ApiError> (Api::*)(const ApiParameters&) const;
     using Page = std::function<http::Response(const http::Request&)>;
     struct JsonMaterial {
         std::function<std::string()> write;
@@ -76,7 +76,7 @@ private:
     };
     /// A long answer to parameters that are fine: reads on the node's thread what then becomes JSON beside it.
     using Reading = std::function<JsonMaterial()>;
-    using Long = tl::expected<Reading, ApiError> (Api::*)(const ApiParameters&) const;
+    using Long = std::expected<Reading, ApiError> (Api::*)(const ApiParameters&) const;
 
     // routes.cpp
     void installApi();
@@ -111,14 +111,14 @@ private:
     http::Response walReplay(const http::Request&) const;
 
     // query.cpp
-    tl::expected<QueryPlan, ApiError> planInstant(const ApiParameters&) const;
-    tl::expected<QueryPlan, ApiError> planRange(const ApiParameters&) const;
+    std::expected<QueryPlan, ApiError> planInstant(const ApiParameters&) const;
+    std::expected<QueryPlan, ApiError> planRange(const ApiParameters&) const;
     static QueryRunner::Render renderer(const http::Request& request, const ApiParameters& parameters);
     ApiResult queryExemplars(const ApiParameters&, const http::PathParameters&) const;
     ApiResult formatQuery(const ApiParameters&, const http::PathParameters&) const;
     ApiResult parseQuery(const ApiParameters&, const http::PathParameters&) const; // parse_query.cpp
     // series.cpp
-    tl::expected<Reading, ApiError> series(const ApiParameters&) const;
+    std::expected<Reading, ApiError> series(const ApiParameters&) const;
     ApiResult labelNames(const ApiParameters&, const http::PathParameters&) const;
     ApiResult labelValues(const ApiParameters&, const http::PathParameters&) const;
     ApiResult dropSeries(const ApiParameters&, const http::PathParameters&) const;

@@ -12,10 +12,7 @@ namespace {
 
 http::Response managementTextResponse(int status, std::string body)
 {
-    http::Response response;
-    response.status = status;
-    response.headers.set("Content-Type", "text/plain; charset=utf-8");
-    response.body = std::move(body);
+    auto response = http::plainTextResponse(status, std::move(body));
     response.compression = http::Compression::Never;
     return response;
 }
@@ -62,7 +59,9 @@ void Api::installPages()
         return response;
     });
     for (const char* path : webPagePaths)
-        page("GET", path, [this](const http::Request&) { return webPage(m_sources.services.options.pageTitle); });
+        page("GET", path, [this](const http::Request&) {
+            return webPage(m_sources.services.host, m_sources.services.options.pageTitle);
+        });
     page("GET", "/favicon.ico", [](const http::Request&) { return webIcon(); });
     m_router.on("GET", m_sources.state.routePrefix + "/lib/:file",
         [this](const http::Request&, const http::PathParameters& path, const http::Responder& responder) {

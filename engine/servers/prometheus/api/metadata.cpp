@@ -14,7 +14,7 @@ namespace halab::prometheus {
 namespace {
 
 /// -1 where it is missing.
-tl::expected<long long, ApiError> readLimit(const ApiParameters& parameters, const char* name = "limit")
+std::expected<long long, ApiError> readLimit(const ApiParameters& parameters, const char* name = "limit")
 {
     const std::string text = parameters.get(name);
     if (text.empty())
@@ -48,10 +48,10 @@ ApiResult Api::metadata(const ApiParameters& parameters, const http::PathParamet
 {
     const auto limit = readLimit(parameters);
     if (!limit)
-        return tl::unexpected(limit.error());
+        return std::unexpected(limit.error());
     const Traits& traits = m_sources.services.options.traits();
     const auto perMetric =
-        traits.isAtLeast(v2_46) ? readLimit(parameters, "limit_per_metric") : tl::expected<long long, ApiError>(-1);
+        traits.isAtLeast(v2_46) ? readLimit(parameters, "limit_per_metric") : std::expected<long long, ApiError>(-1);
     HALAB_TRY(perMetric);
     const auto isBefore = [](const MetricMetadata& a, const MetricMetadata& b) {
         return std::tie(a.type, a.help, a.unit) < std::tie(b.type, b.help, b.unit);
@@ -91,7 +91,7 @@ ApiResult Api::targetMetadata(const ApiParameters& parameters, const http::PathP
 {
     const auto limit = readLimit(parameters);
     if (!limit)
-        return tl::unexpected(limit.error());
+        return std::unexpected(limit.error());
     std::vector<model::Matcher> matchers;
     if (const std::string text = parameters.get("match_target"); !text.empty()) {
         auto parsed = promql::parseMetricSelector(text, m_sources.services.semantics());

@@ -25,13 +25,6 @@ constexpr std::uint64_t secondsToYearOne = 62'135'596'800;
 std::int64_t wrapped(std::uint64_t value) { return static_cast<std::int64_t>(value); }
 std::uint64_t bitsOf(std::int64_t value) { return static_cast<std::uint64_t>(value); }
 
-/// int64(f) of Go on amd64.
-std::int64_t wholeOf(double value)
-{
-    constexpr double limit = 9.223372036854775808e18;
-    return value >= -limit && value < limit ? static_cast<std::int64_t>(value) : std::numeric_limits<std::int64_t>::min();
-}
-
 /// time.Unix of the whole and the rest of a number of seconds, the rest rounded to milliseconds.
 ApiTime timeOfNumber(double number)
 {
@@ -42,8 +35,8 @@ ApiTime timeOfNumber(double number)
         rest = std::numeric_limits<double>::quiet_NaN();
     }
     rest = std::round(rest * 1000) / 1000;
-    std::int64_t seconds = wholeOf(whole);
-    std::int64_t nanoseconds = wholeOf(rest * 1e9);
+    std::int64_t seconds = toGoInteger(whole);
+    std::int64_t nanoseconds = toGoInteger(rest * 1e9);
     if (nanoseconds < 0 || nanoseconds >= static_cast<std::int64_t>(nanosecondsPerSecond)) {
         const std::int64_t carry = nanoseconds / static_cast<std::int64_t>(nanosecondsPerSecond);
         seconds = wrapped(bitsOf(seconds) + bitsOf(carry));
@@ -117,7 +110,7 @@ Result<Duration> parseApiDuration(std::string_view text)
         if (std::abs(ns) > 9.223372036854775807e18)
             return fail(ErrorKind::InvalidInput,
                 "cannot parse " + goQuote(text) + " to a valid duration. It overflows int64");
-        return Duration{wholeOf(ns)};
+        return Duration{toGoInteger(ns)};
     }
     if (const auto parsed = parseDuration(text))
         return *parsed;
@@ -143,7 +136,7 @@ ApiParameters::ApiParameters(const http::Request& request, const Traits& traits)
     m_values.insert(m_values.end(), multipart.begin(), multipart.end());
 }
 
-tl::expected<ApiParameters, ApiError> ApiParameters::checkedForm() const
+std::expected<ApiParameters, ApiError> ApiParameters::checkedForm() const
 {
     if (!m_formFault.empty())
         return badData("error parsing form values: " + m_formFault);
@@ -167,7 +160,7 @@ std::vector<std::string> ApiParameters::all(std::string_view name) const
     return values;
 }
 
-tl::expected<std::size_t, ApiError> ApiParameters::limit(int since) const
+std::expected<std::size_t, ApiError> ApiParameters::limit(int since) const
 {
     const std::string text = get("limit");
     if (text.empty() || !m_traits->isAtLeast(since))
@@ -182,7 +175,7 @@ tl::expected<std::size_t, ApiError> ApiParameters::limit(int since) const
     return static_cast<std::size_t>(*limit);
 }
 
-tl::expected<ApiTime, ApiError> ApiParameters::time(std::string_view name, ApiTime otherwise) const
+std::expected<ApiTime, ApiError> ApiParameters::time(std::string_view name, ApiTime otherwise) const
 {
     const std::string text = get(name);
     if (text.empty())

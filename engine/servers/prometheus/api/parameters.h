@@ -56,18 +56,18 @@ public:
 
     /// For those pages that read a form before they ask for its values: what is wrong with it is an error there, and
     /// they never see a multipart body. `error parsing form values: invalid URL escape "%zz"`
-    tl::expected<ApiParameters, ApiError> checkedForm() const;
+    std::expected<ApiParameters, ApiError> checkedForm() const;
 
     /// First value; empty if missing.
     std::string get(std::string_view name) const;
     std::vector<std::string> all(std::string_view name) const;
 
     /// A missing one is `otherwise`; errors as the original's for this parameter.
-    tl::expected<ApiTime, ApiError> time(std::string_view name, ApiTime otherwise) const;
+    std::expected<ApiTime, ApiError> time(std::string_view name, ApiTime otherwise) const;
 
     const Traits& traits() const { return *m_traits; }
     /// How many elements are wanted at most, 0 = all. Releases before `since` do not look at it.
-    tl::expected<std::size_t, ApiError> limit(int since) const;
+    std::expected<std::size_t, ApiError> limit(int since) const;
 
 private:
     const Traits* m_traits;

@@ -31,13 +31,6 @@ private:
         else
             m_out.null();
     }
-    void writeStringArray(const char* name, const std::vector<std::string>& texts)
-    {
-        m_out.key(name).beginArray();
-        for (const std::string& text : texts)
-            m_out.string(text);
-        m_out.endArray();
-    }
     void writeMatchersAndName(const promql::VectorSelector& selector)
     {
         m_out.key("matchers").beginArray();
@@ -115,8 +108,8 @@ private:
         m_out.key("matching");
         if (binary.matching) {
             m_out.beginObject().field("card", cardinality(binary.matching->cardinality));
-            writeStringArray("include", binary.matching->include);
-            writeStringArray("labels", binary.matching->labels);
+            m_out.key("include").stringArray(binary.matching->include);
+            m_out.key("labels").stringArray(binary.matching->labels);
             m_out.field("on", binary.matching->on).endObject();
         } else {
             m_out.null();
@@ -141,7 +134,7 @@ private:
     void members(const promql::Aggregate& aggregate)
     {
         writeChild("expr", aggregate.expr);
-        writeStringArray("grouping", aggregate.grouping);
+        m_out.key("grouping").stringArray(aggregate.grouping);
         m_out.field("op", promql::spelling(aggregate.op));
         writeChild("param", aggregate.parameter);
         m_out.field("type", "aggregation").field("without", aggregate.without);

@@ -32,7 +32,7 @@ ApiError queryError(const Error& error, bool tellsWhoLeft)
     }
 }
 
-tl::expected<Duration, ApiError> timeoutOf(const ApiParameters& parameters)
+std::expected<Duration, ApiError> timeoutOf(const ApiParameters& parameters)
 {
     const std::string text = parameters.get("timeout");
     if (text.empty())
@@ -44,7 +44,7 @@ tl::expected<Duration, ApiError> timeoutOf(const ApiParameters& parameters)
 }
 
 /// Of this query alone; 0 = the server's.
-tl::expected<Duration, ApiError> lookbackOf(const ApiParameters& parameters, const Traits& traits)
+std::expected<Duration, ApiError> lookbackOf(const ApiParameters& parameters, const Traits& traits)
 {
     const std::string text = parameters.get("lookback_delta");
     if (text.empty() || !traits.isAtLeast(v2_43))
@@ -115,7 +115,7 @@ void collectSelectors(const promql::Expr& expr, std::vector<std::vector<model::M
 
 } // namespace
 
-tl::expected<QueryPlan, ApiError> Api::planInstant(const ApiParameters& parameters) const
+std::expected<QueryPlan, ApiError> Api::planInstant(const ApiParameters& parameters) const
 {
     const Traits& traits = m_sources.services.options.traits();
     HALAB_TRY(parameters.limit(302));
@@ -136,7 +136,7 @@ tl::expected<QueryPlan, ApiError> Api::planInstant(const ApiParameters& paramete
         {parameters.get("query"), t->queryMilliseconds(), t->queryMilliseconds(), 0, {}}, *limit};
 }
 
-tl::expected<QueryPlan, ApiError> Api::planRange(const ApiParameters& parameters) const
+std::expected<QueryPlan, ApiError> Api::planRange(const ApiParameters& parameters) const
 {
     HALAB_TRY(parameters.limit(302));
     const auto start = parseApiTime(parameters.get("start"));
@@ -176,7 +176,7 @@ tl::expected<QueryPlan, ApiError> Api::planRange(const ApiParameters& parameters
             + "\" for range query, must be Scalar or instant Vector");
     const std::int64_t stepMs = *step / std::chrono::milliseconds{1};
     if (stepMs == 0) // the original's step has no milliseconds either, and it divides by them
-        return tl::unexpected(
+        return std::unexpected(
             ApiError{ApiErrorType::Execution, "unexpected error: runtime error: integer divide by zero"});
     Services& services = m_sources.services;
     return QueryPlan{
@@ -202,7 +202,7 @@ QueryRunner::Render Api::renderer(const http::Request& request, const ApiParamet
         http::Response response = value
             ? apiResponse(
                   queryResultJson(cut ? *cut : *value, withStatistics ? &query->statistics() : nullptr), annotations())
-            : apiResponse(tl::unexpected(queryError(value.error(), tellsWhoLeft)));
+            : apiResponse(std::unexpected(queryError(value.error(), tellsWhoLeft)));
         compress(response, coding);
         return response;
     };

@@ -133,7 +133,7 @@ void QueryRunner::start(const std::shared_ptr<Job>& job)
         return interrupt(job, promql::StopFlag::Reason::Timeout);
     auto query = job->prepare();
     if (!query)
-        return finish(job, job->render(tl::unexpected(query.error()), nullptr));
+        return finish(job, job->render(std::unexpected(query.error()), nullptr));
     if (query->cost() <= cheapCost)
         return evaluate(job, std::move(*query));
     if (!isFull())

@@ -1,6 +1,7 @@
 // How a request finds who answers it.
 
 #include "base/text.h"
+#include "base/file_path.h"
 #include "prometheus/agent.h"
 #include "prometheus/api/api.h"
 
@@ -16,27 +17,6 @@ constexpr char apiRoot[] = "/api/v1";
 bool isApiPath(std::string_view path, std::string_view prefix)
 {
     return path.starts_with(prefix) && path.substr(prefix.size()).starts_with("/api/v1/");
-}
-
-/// Go's path.Clean, with the slash at the end kept.
-std::string cleanPath(std::string_view path)
-{
-    std::vector<std::string_view> parts;
-    for (std::string_view rest = path; !rest.empty();) {
-        const auto slash = std::min(rest.find('/'), rest.size());
-        const auto part = rest.substr(0, slash);
-        rest.remove_prefix(std::min(slash + 1, rest.size()));
-        if (part == ".." && !parts.empty())
-            parts.pop_back();
-        else if (!part.empty() && part != "." && part != "..")
-            parts.push_back(part);
-    }
-    std::string clean;
-    for (const auto part : parts)
-        clean.append("/").append(part);
-    if (clean.empty() || path.ends_with('/'))
-        clean += '/';
-    return clean;
 }
 
 } // namespace
@@ -140,7 +120,7 @@ void Api::queries(const char* method, const char* path, Plan plan)
             const ApiParameters parameters = parametersOf(request);
             auto planned = (this->*plan)(parameters);
             if (!planned) {
-                http::Response refused = apiResponse(tl::unexpected(planned.error()));
+                http::Response refused = apiResponse(std::unexpected(planned.error()));
                 compress(refused, acceptedCoding(request.headers.value("Accept-Encoding")));
                 return done(std::move(refused));
             }
@@ -175,7 +155,7 @@ void Api::longs(const char* method, const char* path, Long handler)
             };
             auto reading = (this->*handler)(parametersOf(request));
             if (!reading)
-                return done(respond(tl::unexpected(reading.error())));
+                return done(respond(std::unexpected(reading.error())));
             const auto read = [reading = std::move(*reading), respond]() -> AsyncResponseQueue::PreparedResponse {
                 auto material = reading();
                 return {.build = [write = std::move(material.write), respond] { return respond(write()); },
@@ -320,7 +300,7 @@ bool Api::redirect(const http::Request& request, const http::Responder& responde
         responder.send(movedTo("GET", isOutside ? 302 : 301, isOutside ? prefix : prefix + "/" + query));
         return true;
     }
-    const std::string clean = cleanPath(request.path);
+    const std::string clean = cleanUrlPath(request.path);
     if (clean != request.path || request.path == prefix + apiRoot) {
         responder.send(movedTo(request.method, 301, (clean != request.path ? clean : clean + "/") + query));
         return true;

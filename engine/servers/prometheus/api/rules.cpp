@@ -15,14 +15,6 @@ namespace halab::prometheus {
 
 namespace {
 
-void writeStringMap(json::Writer& out, const Texts& texts)
-{
-    out.beginObject();
-    for (const auto& [name, text] : texts)
-        out.field(name, std::string_view(text));
-    out.endObject();
-}
-
 void writeAlerts(json::Writer& out, const AlertingRule& rule)
 {
     for (const auto& [hash, alert] : rule.alerts()) {
@@ -31,7 +23,7 @@ void writeAlerts(json::Writer& out, const AlertingRule& rule)
         out.beginObject().key("labels");
         writeLabels(out, alert.labels);
         out.key("annotations");
-        writeStringMap(out, alert.annotations);
+        out.objectOf(alert.annotations);
         out.field("state", alertStateName(alert.state));
         out.field("activeAt", formatRfc3339Nano(alert.activeAt));
         if (!isZero(alert.keepFiringSince))
@@ -62,7 +54,7 @@ void writeAlertingRule(json::Writer& out, const AlertingRule& rule, bool withAle
     out.key("labels");
     writeLabels(out, rule.config().labels);
     out.key("annotations");
-    writeStringMap(out, rule.config().annotations);
+    out.objectOf(rule.config().annotations);
     out.key("alerts");
     if (withAlerts) {
         out.beginArray();
@@ -124,7 +116,7 @@ std::optional<bool> parseGoBoolean(std::string_view text)
     return std::ranges::find(falseSpellings, text) != falseSpellings.end() ? std::optional(false) : std::nullopt;
 }
 
-tl::expected<RuleFilter, ApiError> parseRuleFilter(
+std::expected<RuleFilter, ApiError> parseRuleFilter(
     const ApiParameters& parameters, const Traits& traits, const promql::Semantics& semantics)
 {
     RuleFilter filter;
@@ -161,7 +153,7 @@ struct GroupPagination {
     std::string startToken;
 };
 
-tl::expected<GroupPagination, ApiError> parseGroupPagination(const ApiParameters& parameters, const Traits& traits)
+std::expected<GroupPagination, ApiError> parseGroupPagination(const ApiParameters& parameters, const Traits& traits)
 {
     GroupPagination page;
     if (!traits.isAtLeast(v3_0))

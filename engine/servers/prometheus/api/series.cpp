@@ -21,21 +21,21 @@ namespace {
 
 using MatcherSets = std::vector<std::vector<model::Matcher>>;
 
-tl::expected<MatcherSets, std::string> readMatcherSets(
+std::expected<MatcherSets, std::string> readMatcherSets(
     const ApiParameters& parameters, const promql::Semantics& semantics)
 {
     MatcherSets sets;
     for (const std::string& text : parameters.all("match[]")) {
         auto matchers = promql::parseMetricSelector(text, semantics);
         if (!matchers)
-            return tl::unexpected(matchers.error().message);
+            return std::unexpected(matchers.error().message);
         sets.push_back(std::move(*matchers));
     }
     const auto isAll = [](const auto& set) {
         return std::all_of(set.begin(), set.end(), [](const auto& m) { return m.matchesEmpty(); });
     };
     if (std::any_of(sets.begin(), sets.end(), isAll))
-        return tl::unexpected(std::string("match[] must contain at least one non-empty matcher"));
+        return std::unexpected(std::string("match[] must contain at least one non-empty matcher"));
     return sets;
 }
 
@@ -70,7 +70,7 @@ struct TimeWindow {
     std::int64_t start = 0, end = 0;
 };
 
-tl::expected<TimeWindow, ApiError> readWindow(const ApiParameters& parameters)
+std::expected<TimeWindow, ApiError> readWindow(const ApiParameters& parameters)
 {
     const auto start = parameters.time("start", apiTimeMin);
     HALAB_TRY(start);
@@ -151,7 +151,7 @@ std::vector<std::string_view> unionOf(const MatcherSets& sets, Read read)
 
 } // namespace
 
-tl::expected<Api::Reading, ApiError> Api::series(const ApiParameters& parameters) const
+std::expected<Api::Reading, ApiError> Api::series(const ApiParameters& parameters) const
 {
     const auto form = parameters.checkedForm();
     HALAB_TRY(form);
@@ -218,7 +218,7 @@ ApiResult Api::labelValues(const ApiParameters& parameters, const http::PathPara
 
 ApiResult Api::dropSeries(const ApiParameters&, const http::PathParameters&) const
 {
-    return tl::unexpected(ApiError{ApiErrorType::Internal, "not implemented"});
+    return std::unexpected(ApiError{ApiErrorType::Internal, "not implemented"});
 }
 
 } // namespace halab::prometheus

@@ -35,10 +35,7 @@ ApiResult Api::statusFlags(const ApiParameters&, const http::PathParameters&) co
     auto flags = m_sources.state.flags;
     std::sort(flags.begin(), flags.end());
     json::Writer out;
-    out.beginObject();
-    for (const auto& [name, value] : flags)
-        out.field(name, std::string_view(value));
-    out.endObject();
+    out.objectOf(flags);
     return out.take();
 }
 

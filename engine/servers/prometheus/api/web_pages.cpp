@@ -39,18 +39,9 @@ constexpr std::pair<std::string_view, std::string_view> scriptsByPath[] = {
 
 } // namespace
 
-http::Response webPage(std::string_view title)
+http::Response webPage(Host& host, std::string_view title)
 {
-    http::Response page = web::embeddedFileResponse("text/html; charset=utf-8", embedded::prometheus_ui_index_html);
-    constexpr std::string_view openTag = "<title>", closeTag = "</title>";
-    const auto from = page.body.find(openTag), to = page.body.find(closeTag);
-    if (title.empty() || from == std::string::npos || to == std::string::npos)
-        return page;
-    std::string escapedTitle;
-    for (const char c : title)
-        escapedTitle += c == '&' ? "&amp;" : c == '<' ? "&lt;" : c == '>' ? "&gt;" : std::string(1, c);
-    page.body.replace(from + openTag.size(), to - from - openTag.size(), escapedTitle);
-    return page;
+    return web::pageResponse(host, "Prometheus", embedded::prometheus_ui_index_html, title);
 }
 
 http::Response webIcon() { return web::embeddedFileResponse("image/svg+xml", embedded::prometheus_ui_favicon_svg); }

@@ -1,5 +1,7 @@
 #include "prometheus/config/external_labels.h"
 
+#include "base/ascii.h"
+
 #include <algorithm>
 #include <vector>
 
@@ -15,11 +17,6 @@ struct ShellName {
 
 bool isShellSpecialVariable(char c) { return std::string_view("*#$@!?-0123456789").find(c) != std::string_view::npos; }
 
-bool isNameCharacter(char c)
-{
-    return c == '_' || (c >= '0' && c <= '9') || (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z');
-}
-
 ShellName parseShellName(std::string_view text)
 {
     if (text.front() == '{') {
@@ -30,7 +27,7 @@ ShellName parseShellName(std::string_view text)
     }
     if (isShellSpecialVariable(text.front()))
         return {.name = std::string(text.substr(0, 1)), .length = 1};
-    const auto end = std::find_if_not(text.begin(), text.end(), isNameCharacter);
+    const auto end = std::find_if_not(text.begin(), text.end(), isAsciiWordCharacter);
     return {.name = std::string(text.begin(), end), .length = static_cast<std::size_t>(end - text.begin())};
 }
 

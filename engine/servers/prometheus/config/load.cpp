@@ -14,10 +14,10 @@ namespace halab::prometheus {
 
 namespace {
 
-tl::unexpected<Error> withErrorPrefix(const std::string& prefix, Error error)
+std::unexpected<Error> withErrorPrefix(const std::string& prefix, Error error)
 {
     error.message.insert(0, prefix);
-    return tl::unexpected(std::move(error));
+    return std::unexpected(std::move(error));
 }
 
 /// Resolves the paths in a configuration file relative to the file's directory.
@@ -61,7 +61,7 @@ Status addScrapeConfigFiles(const Disk& disk, Config& config, const Traits& trai
             const std::string quoted = goQuote(file);
             const auto text = disk.read(file);
             auto jobs = text ? readScrapeConfigs(*text, file, config.global, traits, ignoredKeys, skipsUnsupported)
-                             : tl::unexpected(text.error());
+                             : std::unexpected(text.error());
             if (!jobs)
                 return withErrorPrefix(quoted + ": ", std::move(jobs).error());
             PathResolver resolver(file, traits);
@@ -97,7 +97,7 @@ Result<Config> loadConfigFile(const Disk& disk, const std::string& file, const T
     PathResolver resolver(file, traits);
     keysOf(resolver, *config);
     if (const auto added = addScrapeConfigFiles(disk, *config, traits, ignoredKeys, skipsUnsupported); !added)
-        return tl::unexpected(added.error());
+        return std::unexpected(added.error());
     return config;
 }
 
@@ -111,7 +111,7 @@ Result<std::vector<RuleGroupConfig>> loadRuleFiles(const Disk& disk, const Confi
         for (const std::string& file : glob(disk, pattern)) {
             const auto text = disk.read(file);
             auto groups =
-                text ? readRuleFile(*text, file, traits, semantics, false, unknownKeys) : tl::unexpected(text.error());
+                text ? readRuleFile(*text, file, traits, semantics, false, unknownKeys) : std::unexpected(text.error());
             if (!groups)
                 return withErrorPrefix("error loading rules, previous rule set restored: ", std::move(groups).error());
             out.insert(out.end(), groups->begin(), groups->end());

@@ -15,9 +15,9 @@ void Reading::refuse(const yaml::Node& where, std::string message)
 Status Reading::outcome() const
 {
     if (m_refusal)
-        return tl::unexpected(*m_refusal);
+        return std::unexpected(*m_refusal);
     if (!m_complaints.empty())
-        return tl::unexpected(m_complaints.asError());
+        return std::unexpected(m_complaints.asError());
     return {};
 }
 

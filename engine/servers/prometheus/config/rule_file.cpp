@@ -193,7 +193,7 @@ Result<std::vector<RuleGroupConfig>> readRuleFile(std::string_view text, std::st
     if (!root) {
         Error error = std::move(root).error();
         error.message = std::string(file) + ": " + error.message;
-        return tl::unexpected(inOneError({error, error}));
+        return std::unexpected(inOneError({error, error}));
     }
     RuleFileReader values(file, traits, RuleFileReader::Pass::Values, ignoresUnknownFields);
     auto read = values.read(*root);
@@ -204,7 +204,7 @@ Result<std::vector<RuleGroupConfig>> readRuleFile(std::string_view text, std::st
         places.read(*root);
         if (auto repeated = places.error())
             errors.push_back(std::move(*repeated));
-        return tl::unexpected(inOneError(errors));
+        return std::unexpected(inOneError(errors));
     }
     if (unknownKeys != nullptr)
         unknownKeys->insert(unknownKeys->end(), values.unknownKeys().begin(), values.unknownKeys().end());
@@ -222,7 +222,7 @@ Result<std::vector<RuleGroupConfig>> readRuleFile(std::string_view text, std::st
         groups.push_back(std::move(group));
     }
     if (!errors.empty())
-        return tl::unexpected(inOneError(errors));
+        return std::unexpected(inOneError(errors));
     return groups;
 }
 

@@ -67,7 +67,7 @@ void FileSource::readFile(const std::string& file, bool force, std::map<std::str
     if (text && previous != m_fileStates.end() && hash == current.contentHash && !force)
         return;
     current = {.fileInfo = fileInfo.value_or(RealFile{}), .contentHash = hash, .mtimeSeconds = current.mtimeSeconds};
-    auto groups = text ? parseTargets(file, *text) : tl::unexpected(text.error());
+    auto groups = text ? parseTargets(file, *text) : std::unexpected(text.error());
     if (!groups) {
         metrics().counter(fileReadErrorsMetric, "The number of File-SD read errors.").add();
         log("error", "Error reading file", {{"path", file}, {"err", groups.error().message}});

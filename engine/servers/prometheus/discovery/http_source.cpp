@@ -39,7 +39,7 @@ void HttpSource::refresh()
 {
     auto url = parseUrl(m_config.url);
     if (!url)
-        return onResponse(tl::unexpected(url.error()));
+        return onResponse(std::unexpected(url.error()));
     http::ClientRequest request;
     request.url = std::move(*url);
     request.headers = {{"User-Agent", services().options.traits().userAgent()}, {"Accept", "application/json"},
@@ -72,7 +72,7 @@ Result<std::vector<TargetGroup>> HttpSource::parseTargets(const Result<http::Res
     if (const auto type = response->headers.value("Content-Type"); !isJsonContentType(type))
         return fail(ErrorKind::Unsupported, "unsupported content type " + goQuote(type));
     if (response->bodyError)
-        return tl::unexpected(*response->bodyError);
+        return std::unexpected(*response->bodyError);
     return readJsonTargets(response->body, services().options.traits().allowsUtf8Names);
 }
 

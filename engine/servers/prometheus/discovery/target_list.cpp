@@ -14,7 +14,10 @@ namespace {
 
 using LabelTexts = std::map<std::string, std::string>;
 
-tl::unexpected<Error> targetListError(std::string message) { return fail(ErrorKind::InvalidInput, std::move(message)); }
+std::unexpected<Error> targetListError(std::string message)
+{
+    return fail(ErrorKind::InvalidInput, std::move(message));
+}
 
 bool isValidTargetLabelName(const std::string& name, bool allowsUtf8)
 {
@@ -31,7 +34,7 @@ std::string_view jsonKind(const json::Value& value)
                           : "bool";
 }
 
-tl::unexpected<Error> jsonTypeError(const json::Value& value, const std::string& destination)
+std::unexpected<Error> jsonTypeError(const json::Value& value, const std::string& destination)
 {
     return targetListError("json: cannot unmarshal " + std::string(jsonKind(value)) + " into Go " + destination);
 }
@@ -163,7 +166,7 @@ Result<std::vector<TargetGroup>> readYamlTargets(std::string_view text, const st
     if (!validationError.empty())
         return targetListError(validationError);
     if (!errors.empty())
-        return tl::unexpected(errors.asError());
+        return std::unexpected(errors.asError());
     HALAB_TRY(checkTargetLimit(groups));
     return groups;
 }

@@ -30,11 +30,7 @@ std::string writeQueueName(const RemoteWriteConfig& config, const Traits& traits
         text.append(line.substr(indent)).append("\n");
         lineStart = end + 1;
     }
-    std::string hex;
-    for (const char c : md5(text.empty() ? config.url : text))
-        for (const int nibble : {(c >> 4) & 15, c & 15})
-            hex += "0123456789abcdef"[nibble];
-    return hex.substr(0, digits);
+    return toHex(md5(text.empty() ? config.url : text)).substr(0, digits);
 }
 
 RemoteWriter::RemoteWriter(Services& services, Storage& storage, MetadataSender::MetadataProvider metadata)

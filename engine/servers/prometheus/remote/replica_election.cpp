@@ -29,7 +29,7 @@ ReplicaElection::ReplicaElection(const ReplicaOptions& options, Disk& disk)
 void ReplicaElection::loadState()
 {
     const auto text = m_disk.read(m_options.file);
-    const auto state = text ? json::parse(*text) : tl::unexpected(text.error());
+    const auto state = text ? json::parse(*text) : std::unexpected(text.error());
     const auto* const clusters = state ? state->object() : nullptr;
     if (clusters == nullptr)
         return;

@@ -23,12 +23,12 @@ Result<std::string> parseProtoMessageName(const std::string& contentType)
 {
     const auto parts = splitAt(contentType, ';');
     if (parts[0] != remoteWriteMediaType)
-        return tl::unexpected(unsupportedMediaError("expected " + std::string(remoteWriteMediaType) +
+        return std::unexpected(unsupportedMediaError("expected " + std::string(remoteWriteMediaType) +
             " as the first (media) part, got " + contentType + " content-type"));
     for (std::size_t i = 1; i < parts.size(); ++i) {
         const auto pair = splitAt(parts[i], '=');
         if (pair.size() != 2)
-            return tl::unexpected(
+            return std::unexpected(
                 unsupportedMediaError("as per https://www.rfc-editor.org/rfc/rfc9110#parameter expected "
                                       "parameters to be key-values, got " +
                     parts[i] + " in " + contentType + " content-type"));
@@ -36,7 +36,7 @@ Result<std::string> parseProtoMessageName(const std::string& contentType)
             continue;
         if (pair[1] == messageNameV1 || pair[1] == messageNameV2)
             return pair[1];
-        return tl::unexpected(
+        return std::unexpected(
             unsupportedMediaError("got " + contentType + " content type; unknown remote write protobuf message " +
                 pair[1] + ", supported: " + std::string(messageNameV1) + ", " + std::string(messageNameV2)));
     }
@@ -55,19 +55,19 @@ Result<WriteProtocol> detectWriteProtocol(const http::Request& request, const Op
         const auto name = parsed.parameters.find("proto");
         if (name == parsed.parameters.end() || name->second == messageNameV1)
             return WriteProtocol::V1;
-        return tl::unexpected(unsupportedMediaError(name->second +
+        return std::unexpected(unsupportedMediaError(name->second +
             " protobuf message is not accepted by this server; accepted [" + std::string(messageNameV1) + "]"));
     }
     const auto name =
         contentType.empty() ? Result<std::string>(std::string(messageNameV1)) : parseProtoMessageName(contentType);
     HALAB_TRY(name);
     if (std::ranges::find(options.acceptedMessages, *name) == options.acceptedMessages.end())
-        return tl::unexpected(
+        return std::unexpected(
             unsupportedMediaError(*name + " protobuf message is not accepted by this server; accepted [" +
                 joined(options.acceptedMessages, " ") + "]"));
     const auto encoding = request.headers.value("Content-Encoding");
     if (!encoding.empty() && !equalIgnoringCase(encoding, "snappy"))
-        return tl::unexpected(unsupportedMediaError(
+        return std::unexpected(unsupportedMediaError(
             encoding + " encoding (compression) is not accepted by this server; only snappy is acceptable"));
     return *name == messageNameV2 ? WriteProtocol::V2 : WriteProtocol::V1;
 }

@@ -24,7 +24,8 @@ std::string normalizeAlertName(std::string_view text)
 
 /// What the result of an expression depends on.
 struct ExpressionInputs {
-    bool readsUp = false, readsClock = false;
+    std::vector<const promql::VectorSelector*> selectorsOfUp = {};
+    bool readsClock = false, readsPast = false;
     bool readsUnavailableData = false; ///< Another metric, or a subquery, whose cost has no useful limit.
 };
 
@@ -35,10 +36,16 @@ void collectInputs(const promql::Expr& expr, ExpressionInputs& out)
         out.readsUnavailableData = true;
         return;
     }
-    if (const auto* range = expr.as<promql::MatrixSelector>())
+    if (const auto* range = expr.as<promql::MatrixSelector>()) {
+        out.readsPast = true;
         return collectInputs(*range->selector, out);
-    if (const auto* selector = expr.as<promql::VectorSelector>())
-        (selector->name == "up" ? out.readsUp : out.readsUnavailableData) = true;
+    }
+    if (const auto* selector = expr.as<promql::VectorSelector>(); selector != nullptr && selector->name == "up") {
+        out.selectorsOfUp.push_back(selector);
+        out.readsPast = out.readsPast || selector->time.offset != 0;
+    } else if (selector != nullptr) {
+        out.readsUnavailableData = true;
+    }
     if (const auto* call = expr.as<promql::Call>())
         out.readsClock = out.readsClock || call->arguments.empty() || call->function->name == "timestamp";
     for (const promql::ExprPtr* child : promql::childrenOf(expr))
@@ -74,20 +81,34 @@ bool firesAtAllTimes(const promql::Expr& expr)
         schedules, [&](const EvaluationTimes& times) { return countFiringTimes(expr, empty, times) == times.count; });
 }
 
-/// Returns the number of `times` at which `expr` fires, if `up` of all targets has had `value` for an hour.
-std::int64_t countFiringTimesWithUp(
-    const promql::Expr& expr, std::vector<model::Labels> targets, double value, const EvaluationTimes& times)
+constexpr EvaluationTimes singleEvaluation{year2000Ms, minuteMs, 1};
+
+/// Returns the series `up` of those `targets` that the expression selects.
+std::vector<model::Labels> selectUpSeries(std::vector<model::Labels> targets, const ExpressionInputs& inputs)
+{
+    std::erase_if(targets, [&](const model::Labels& target) {
+        return std::ranges::none_of(inputs.selectorsOfUp, [&](const promql::VectorSelector* selector) {
+            return std::ranges::all_of(selector->matchers, [&](const model::Matcher& matcher) {
+                return matcher.name() == model::metricNameLabel || matcher.matches(target);
+            });
+        });
+    });
+    for (model::Labels& labels : targets)
+        labels.set(model::metricNameLabel, "up");
+    return targets;
+}
+
+/// Returns true if `expr` fires after all of `series` have had `value` for `minutes`.
+bool firesWithValue(const promql::Expr& expr, const std::vector<model::Labels>& series, double value, int minutes)
 {
     tsdb::Head head;
-    for (model::Labels& labels : targets)
-        labels.set("__name__", "up");
-    for (std::int64_t t = times.start - 60 * minuteMs; t < times.start + times.count * times.step; t += minuteMs) {
+    for (std::int64_t t = singleEvaluation.start - minutes * minuteMs; t <= singleEvaluation.start; t += minuteMs) {
         tsdb::Appender appender(head);
-        for (const model::Labels& labels : targets)
+        for (const model::Labels& labels : series)
             appender.append(0, labels, t, value);
         (void)appender.commit(); // a head without a log cannot fail
     }
-    return countFiringTimes(expr, head, times);
+    return countFiringTimes(expr, head, singleEvaluation) > 0;
 }
 
 } // namespace
@@ -97,16 +118,17 @@ bool isHeartbeat(const promql::Expr* expr, const TargetLabelSource& targets)
     ExpressionInputs inputs{.readsUnavailableData = expr == nullptr};
     if (expr != nullptr)
         collectInputs(*expr, inputs);
-    if (inputs.readsUnavailableData || (inputs.readsUp && (inputs.readsClock || !targets)))
+    const bool readsUp = !inputs.selectorsOfUp.empty();
+    if (inputs.readsUnavailableData || (readsUp && (inputs.readsClock || !targets)))
         return false;
     if (inputs.readsClock)
         return firesAtAllTimes(*expr);
-    constexpr EvaluationTimes once{year2000Ms, minuteMs, 1};
-    const bool firesWithoutData = countFiringTimes(*expr, tsdb::Head(), once) > 0;
-    if (!inputs.readsUp || firesWithoutData)
-        return !inputs.readsUp && firesWithoutData;
-    const auto labels = targets();
-    return countFiringTimesWithUp(*expr, labels, 0, once) == 0 && countFiringTimesWithUp(*expr, labels, 1, once) > 0;
+    const bool firesWithoutData = countFiringTimes(*expr, tsdb::Head(), singleEvaluation) > 0;
+    if (!readsUp || firesWithoutData)
+        return !readsUp && firesWithoutData;
+    const auto series = selectUpSeries(targets(), inputs);
+    const int minutes = inputs.readsPast ? 60 : 0;
+    return !firesWithValue(*expr, series, 0, minutes) && firesWithValue(*expr, series, 1, minutes);
 }
 
 bool hasHeartbeatName(std::string_view alertName)

@@ -53,7 +53,7 @@ bool RuleTestSuite::hasPassed() const
 
 std::string junitReport(const std::vector<RuleTestSuite>& suites)
 {
-    std::string out = "<testsuites>";
+    std::string out = R"(<testsuites name="halab test">)"; // The name allows the next report to replace this one.
     for (const RuleTestSuite& suite : suites)
         out += testSuiteXml(suite);
     return out + "</testsuites>";

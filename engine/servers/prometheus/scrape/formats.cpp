@@ -60,7 +60,7 @@ std::optional<Format> formatForMediaType(std::string_view type)
 
 constexpr std::string_view protobufType = "application/vnd.google.protobuf";
 
-tl::unexpected<Error> unexpectedProtobufError()
+std::unexpected<Error> unexpectedProtobufError()
 {
     return fail(ErrorKind::Unsupported, "the target answers in protobuf, which was not requested");
 }

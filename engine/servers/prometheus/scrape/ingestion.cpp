@@ -125,7 +125,7 @@ Result<Ingestion::NewSeries> Ingestion::enter(exposition::Parser& parser) const
             "invalid metric name or label names: " + textOf(series.labels, joined.repeated, traits.allowsUtf8Names));
     if (const Status limits = checkLimits(series.labels, joined.repeated.size()); !limits) {
         m_metrics.labelLimits.add();
-        return tl::unexpected(limits.error());
+        return std::unexpected(limits.error());
     }
     if (!joined.repeated.empty())
         series.repeated = joined.repeated.front().first;

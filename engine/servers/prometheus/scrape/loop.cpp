@@ -152,7 +152,7 @@ Result<http::Response> ScrapeLoop::judge(Result<http::Response> answer)
         return fail(ErrorKind::Limit, "body size limit exceeded");
     }
     if (answer->bodyError)
-        return tl::unexpected(*answer->bodyError);
+        return std::unexpected(*answer->bodyError);
     m_bodyBytes = static_cast<double>(answer->body.size());
     return answer;
 }
@@ -178,7 +178,7 @@ Status ScrapeLoop::ingest(
 {
     Status outcome;
     if (!body)
-        outcome = tl::unexpected(body.error());
+        outcome = std::unexpected(body.error());
     else
         outcome = m_ingestion.append(appender, body->text, body->format, t, counts);
     if (!outcome) {

@@ -3,6 +3,7 @@
 #include "base/durations.h"
 #include "base/gotext.h"
 #include "base/hash.h"
+#include "base/url_text.h"
 #include "prometheus/phase.h"
 
 #include <algorithm>
@@ -99,20 +100,7 @@ Status readTiming(const model::Labels& labels, Target& target)
 /// A path as Go's URL.String writes it: what may stand in a path stays.
 std::string escapePath(std::string_view path)
 {
-    constexpr std::string_view safe = "-_.~$&+,/:;=@!'()*";
-    std::string out = startsWith(path, "/") || path.empty() ? "" : "/";
-    for (const char c : path) {
-        if (std::isalnum(static_cast<unsigned char>(c)) || safe.find(c) != std::string_view::npos)
-            out += c;
-        else {
-            constexpr char digits[] = "0123456789ABCDEF";
-            const auto byte = static_cast<unsigned char>(c);
-            out += '%';
-            out += digits[byte >> 4];
-            out += digits[byte & 15];
-        }
-    }
-    return out;
+    return (startsWith(path, "/") || path.empty() ? "" : "/") + percentEncodeExcept(path, "$&+,/:;=@!'()*");
 }
 
 /// Parameters sorted by key; a __param_ label replaces the first value of its key.

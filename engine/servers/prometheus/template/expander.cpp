@@ -111,13 +111,6 @@ std::string TemplateExpander::expandOrError(std::string_view text, Error* failur
     return message;
 }
 
-Result<std::string> expandTemplate(const std::string& name, std::string_view text, const TemplateData& data)
-{
-    TemplateExpander expander(name, *data.release);
-    expander.show(data);
-    return expander.expand(text);
-}
-
 std::string expandOrError(const std::string& name, std::string_view text, const TemplateData& data, Error* failure)
 {
     TemplateExpander expander(name, *data.release);

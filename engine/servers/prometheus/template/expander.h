@@ -35,7 +35,7 @@ struct TemplateData {
 /// The templates of one rule, which are expanded for each alert at each evaluation. Each text is parsed once.
 class TemplateExpander {
 public:
-    /// `name`: see expandTemplate.
+    /// `name`: see expandOrError.
     TemplateExpander(std::string name, const Traits& release);
     TemplateExpander(const TemplateExpander&) = delete;
     TemplateExpander& operator=(const TemplateExpander&) = delete;
@@ -57,9 +57,7 @@ private:
 /// Expands `text` with $labels, $externalLabels, $externalURL and $value defined. `name` stands in error texts
 /// (alerts use "__alert_" + rule name).
 /// Errors: `error parsing template NAME: …`, `error executing template NAME: …`.
-Result<std::string> expandTemplate(const std::string& name, std::string_view text, const TemplateData& data);
-
-/// As expandTemplate, but a failure becomes the text `<error expanding template: …>`. `failure`, if given, receives it.
+/// A failure becomes the text `<error expanding template: …>`. `failure`, if given, receives it.
 std::string expandOrError(const std::string& name, std::string_view text, const TemplateData& data,
     Error* failure = nullptr);
 

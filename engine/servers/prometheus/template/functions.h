@@ -13,7 +13,7 @@ gotemplate::FunctionMap templateFunctions(const TemplateData& data);
 /// The part that is about numbers and times: humanize…, toTime, toDuration, parseDuration.
 gotemplate::FunctionMap humanizeFunctions(const Traits& release);
 
-/// Expands with any data: what tests and consoles need. Errors as expandTemplate.
+/// Expands with any data: what tests and consoles need. Errors as expandOrError.
 Result<std::string> expandWith(const std::string& name, std::string_view text, const gotemplate::Value& data,
     const gotemplate::FunctionMap& functions, gotemplate::ExecuteOptions options = {});
 

@@ -75,7 +75,7 @@ Result<std::int64_t> toMilliseconds(double seconds)
     if (nanoseconds > limit || nanoseconds < -limit)
         return fail(ErrorKind::InvalidInput,
             goFormatG(seconds) + " cannot be represented as a nanoseconds timestamp since it overflows int64");
-    return gotemplate::toGoInteger(nanoseconds) / 1'000'000;
+    return toGoInteger(nanoseconds) / 1'000'000;
 }
 
 Result<Value> humanizeTimestamp(const Values& arguments)
@@ -119,7 +119,7 @@ Result<Value> toDuration(const Values& arguments)
 {
     const auto number = toFloat(arguments[0]);
     HALAB_TRY(number);
-    return Value(gotemplate::types::duration, gotemplate::toGoInteger(*number * 1e9));
+    return Value(gotemplate::types::duration, toGoInteger(*number * 1e9));
 }
 
 } // namespace humanizing

@@ -1,13 +1,13 @@
 // The Alerts and Rules pages, and the list components that they share with targets.js.
-import {changed, fill, make, quote, span} from './page.js';
+import {make, now, quote, reconcile, span} from './page.js';
 import {ask} from './api.js';
 import {ago, formatSpan, formatTime, queryAddress, tookText} from './values.js';
 
 /* The open state of each <details> element by key, so that it survives re-rendering. */
 const openStates = new Map();
 export function foldable(key, isOpen, summary, ...content) {
-  const details = make('details', {ontoggle: () => openStates.set(key, details.open)},
-    make('summary', {'data-key': key}, ...summary), ...content);
+  const details = make('details', {'data-key': key, ontoggle: () => openStates.set(key, details.open)},
+    make('summary', {}, ...summary), ...content);
   details.open = openStates.has(key) ? openStates.get(key) : isOpen;
   return details;
 }
@@ -54,7 +54,7 @@ function activeAlert(alert) {
   return make('div', {class: 'item'}, make('div', {class: 'what'},
     make('span', {class: 'state ' + alert.state}, alert.state), ' ',
     make('span', {class: 'quiet', title: alert.activeAt}, 'since ' + formatTime(Date.parse(alert.activeAt)) + ' ('
-      + span(Date.now() - Date.parse(alert.activeAt)) + '), value ' + Number(alert.value.replace('Inf', 'Infinity'))),
+      + span(now() - Date.parse(alert.activeAt)) + '), value ' + Number(alert.value.replace('Inf', 'Infinity'))),
     labelChips(alert.labels), ...annotationItems(alert.annotations)));
 }
 
@@ -78,14 +78,10 @@ export async function showAlerts(content) {
   const shown = groups.map((group) => ({...group, rules: group.rules.filter((rule) =>
     filter.isOn(rule.state) && filter.finds(rule.name, rule.labels, rule.alerts.map(({labels}) => labels)))}))
     .filter((group) => group.rules.length);
-  const withoutTimings = shown.map(({name, file, rules}) => [name, file, rules.map((rule) =>
-    ({...rule, evaluationTime: 0, lastEvaluation: ''}))]);
-  if (!changed('alerts', [withoutTimings, Math.floor(Date.now() / 15000)])) return;
-  fill(list, ...shown.map((group) => make('article', {class: 'card'},
+  reconcile(list, shown.map((group) => make('article', {class: 'card'},
     make('h2', {}, group.name), make('p', {class: 'quiet path'}, group.file),
-    ...group.rules.map((rule, i) => alertingRule(rule, [group.file, group.name, rule.name, i].join(' '))))));
-  if (!shown.length)
-    fill(list, make('p', {class: 'empty'}, rules.length ? 'No alerting rule fits.' : 'No alerting rules are loaded.'));
+    ...group.rules.map((rule, i) => alertingRule(rule, [group.file, group.name, rule.name, i].join(' '))))),
+  rules.length ? 'No alerting rule fits.' : 'No alerting rules are loaded.');
 }
 
 function ruleItem(rule) {
@@ -107,11 +103,9 @@ export async function showRules(content) {
   const shown = groups.map((group) => ({...group, rules: group.rules.filter((rule) =>
     (!filter.isOn('only failed') || isFailed(rule)) && filter.finds(group.name, rule.name, rule.query, rule.labels || {}))}))
     .filter((group) => group.rules.length);
-  fill(list, ...shown.map((group) => make('article', {class: 'card'},
+  reconcile(list, shown.map((group) => make('article', {class: 'card'},
     make('h2', {}, group.name), make('p', {class: 'quiet path'}, group.file),
     make('p', {class: 'quiet'}, 'every ' + formatSpan(group.interval) + '; last ' + ago(group.lastEvaluation, span)
       + ', took ' + tookText(group.evaluationTime)),
-    ...group.rules.map(ruleItem))));
-  if (!shown.length)
-    fill(list, make('p', {class: 'empty'}, groups.length ? 'No rule fits.' : 'No rules are loaded.'));
+    ...group.rules.map(ruleItem))), groups.length ? 'No rule fits.' : 'No rules are loaded.');
 }

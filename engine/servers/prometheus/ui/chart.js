@@ -195,12 +195,15 @@ export function drawChart(container, result, view) {
     onclick: (event) => onLegendClick(series.name, event.ctrlKey || event.metaKey),
     onpointerenter: () => emphasize(series.name), onpointerleave: () => emphasize(),
     onfocus: () => emphasize(series.name), onblur: () => emphasize()}, swatch(i), ' ' + series.name));
-  const legend = make('ul', {class: 'chips legend'}, ...allSeries.slice(0, legendMax).map(entry));
-  const expandButton = allSeries.length > legendMax ? make('button', {type: 'button', onclick: () => {
-    legend.replaceChildren(...allSeries.map(entry));
-    expandButton.remove();
+  const namedSeries = container.isLegendExpanded ? allSeries : allSeries.slice(0, legendMax);
+  const legend = make('ul', {class: 'chips legend'}, ...namedSeries.map(entry));
+  const expandButton = namedSeries.length < allSeries.length ? make('button', {type: 'button', onclick: () => {
+    container.isLegendExpanded = true;
+    redraw();
   }}, 'Name all ' + allSeries.length) : null;
   const truncationNote = result.length > seriesMax
     ? make('p', {class: 'quiet'}, seriesMax + ' of ' + result.length + ' series are drawn.') : null;
+  const focusedName = container.contains(document.activeElement) && document.activeElement.dataset.key;
   fill(container, ...[svg, readout, truncationNote, legend, expandButton].filter(Boolean));
+  [...legend.querySelectorAll('button')].find(({dataset}) => dataset.key === focusedName)?.focus({preventScroll: true});
 }

@@ -1,6 +1,6 @@
 // The Query page: panels that show the result of an expression as a table or chart. Their state is stored in the URL
 // (g0.expr, g0.tab …), in the format that Prometheus 2.x writes and 3.x reads.
-import {fill, make, visible} from './page.js';
+import {fill, make, now, reconcile, visible} from './page.js';
 import {askFully} from './api.js';
 import {drawChart} from './chart.js';
 import {offerCompletions} from './completion.js';
@@ -60,19 +60,16 @@ function valueCell(result) {
   return make('td', {}, result.histogram ? JSON.stringify(result.histogram[1]) : result.value[1]);
 }
 
-function resultTable({resultType, result}) {
+/* Returns the elements for at most `rowCount` rows. `expand` is called when the user asks for the rest. */
+function resultTable({resultType, result}, rowCount, expand) {
   if (resultType === 'scalar' || resultType === 'string') result = [{metric: null, value: result}];
-  if (!result.length) return make('p', {class: 'empty'}, 'No series matches, or none has a value at this time.');
-  const body = make('tbody', {});
-  const show = (rows) => body.replaceChildren(...rows.map((row) =>
-    make('tr', {}, make('td', {}, row.metric ? seriesElement(row.metric) : resultType), valueCell(row))));
-  show(result.slice(0, rowsMax));
+  if (!result.length) return [make('p', {class: 'empty'}, 'No series matches, or none has a value at this time.')];
   const table = make('table', {class: 'answer'},
-    make('thead', {}, make('tr', {}, make('th', {}, 'Series'), make('th', {}, 'Value'))), body);
-  if (result.length <= rowsMax) return table;
-  const expandButton = make('button', {type: 'button', onclick: () => { show(result); expandButton.remove(); }},
-    'Show all ' + result.length + ' rows');
-  return make('div', {}, table, expandButton);
+    make('thead', {}, make('tr', {}, make('th', {}, 'Series'), make('th', {}, 'Value'))),
+    make('tbody', {}, ...result.slice(0, rowCount).map((row) =>
+      make('tr', {}, make('td', {}, row.metric ? seriesElement(row.metric) : resultType), valueCell(row)))));
+  if (result.length <= rowCount) return [table];
+  return [table, make('button', {type: 'button', 'data-key': 'all rows', onclick: expand}, 'Show all ' + result.length + ' rows')];
 }
 
 /* Creates the panel for one expression. `page`: {changed(addToHistory), remove(panel)} */
@@ -158,20 +155,21 @@ function makePanel(state, number, page) {
   }
   function shiftEndTime(direction) {
     readFields();
-    const next = (state.end || Date.now()) + direction * state.range * 500;
-    state.end = next < Date.now() ? Math.round(next / 1000) * 1000 : null; // a future time becomes null (now)
+    const next = (state.end || now()) + direction * state.range * 500;
+    state.end = next < now() ? Math.round(next / 1000) * 1000 : null; // a future time becomes null (now)
     showFields();
     execute(false);
   }
 
   /* Query execution */
-  let lastController = null, redraw = null;
+  let lastController = null, redraw = null, shownData = null, rowCount = rowsMax, isFollowed = false;
   async function execute(addToHistory) {
     readFields();
     showFields();
     page.changed(addToHistory);
     if (lastController) lastController.abort();
     errorMessage.hidden = true;
+    isFollowed = false;
     if (!state.expr.trim()) {
       redraw = null;
       stats.textContent = '';
@@ -182,18 +180,12 @@ function makePanel(state, number, page) {
     output.setAttribute('aria-busy', 'true');
     const startedAt = performance.now();
     try {
-      const request = state.isChart ? rangeRequest() : {query: state.expr, time: (state.moment || Date.now()) / 1000};
-      const response = await askFully(state.isChart ? 'query_range' : 'query', request, {isLong: true, signal: controller.signal});
+      const {request, response} = await query(controller.signal);
       if (state.isChart && shrinkRangeToData(response.data.result, request)) return execute(false);
-      const count = response.data.result.length;
-      const isList = ['vector', 'matrix'].includes(response.data.resultType);
-      stats.textContent = [isList ? count + ' series' : response.data.resultType,
-        state.isChart ? 'a point each ' + formatSpan(request.step) : '', Math.round(performance.now() - startedAt) + ' ms']
-        .filter(Boolean).join(' · ');
-      fill(warnings, ...[...(response.warnings || []), ...(response.infos || [])].map((text) => make('li', {}, text)));
-      redraw = state.isChart ? () => showChart(response.data.result, request) : null;
-      if (redraw) redraw();
-      else fill(output, resultTable(response.data));
+      showStats(response, request, Math.round(performance.now() - startedAt));
+      rowCount = rowsMax;
+      isFollowed = !(state.isChart ? state.end : state.moment);
+      showResult(response.data, request);
     } catch (error) {
       if (controller.signal.aborted) return;
       redraw = null;
@@ -205,8 +197,37 @@ function makePanel(state, number, page) {
     }
     output.removeAttribute('aria-busy');
   }
+  async function query(signal) {
+    const request = state.isChart ? rangeRequest() : {query: state.expr, ...(state.moment && {time: state.moment / 1000})};
+    return {request, response: await askFully(state.isChart ? 'query_range' : 'query', request, {signal})};
+  }
+  /* Runs a query for the present again, so that its result follows the server. A chart stands still while it is read. */
+  async function refresh() {
+    const isWanted = () => isFollowed && !(state.isChart && output.matches(':hover, :focus-within'));
+    if (!isWanted()) return;
+    const controller = lastController;
+    const {request, response} = await query();
+    if (controller !== lastController || !isWanted()) return;
+    if (response.data.result.length !== shownData.result.length) showStats(response, request);
+    showResult(response.data, request);
+  }
+  function showStats({data, warnings: problems = [], infos = []}, request, elapsed) {
+    stats.textContent = [['vector', 'matrix'].includes(data.resultType) ? data.result.length + ' series' : data.resultType,
+      state.isChart ? 'a point each ' + formatSpan(request.step) : '', elapsed === undefined ? '' : elapsed + ' ms']
+      .filter(Boolean).join(' · ');
+    fill(warnings, ...[...problems, ...infos].map((text) => make('li', {}, text)));
+  }
+  function showResult(data, request) {
+    shownData = data;
+    redraw = state.isChart ? () => showChart(data.result, request) : null;
+    if (redraw) return redraw();
+    reconcile(output, resultTable(data, rowCount, () => {
+      rowCount = Infinity;
+      showResult(shownData);
+    }));
+  }
   function rangeRequest() {
-    const until = (state.end || Date.now()) / 1000;
+    const until = (state.end || now()) / 1000;
     const width = state.step || Math.max(Math.floor(state.range / pointsMax), 1);
     return {query: state.expr, start: until - state.range, end: until, step: width};
   }
@@ -254,7 +275,7 @@ function makePanel(state, number, page) {
   }).observe(output);
   showFields();
   return Object.assign(panel, {
-    state, execute,
+    state, execute, refresh,
     focusEditor: () => editor.focus(),
     onAttached: () => growEditor(),
     onTimeZoneChanged: () => { showFields(); if (state.expr) execute(false); },
@@ -262,6 +283,7 @@ function makePanel(state, number, page) {
 }
 
 export async function showQueries(content) {
+  if (content.firstChild) return Promise.all([...content.firstChild.children].map((panel) => panel.refresh()));
   const list = make('div', {});
   const panels = () => [...list.children];
   let lastNumber = 0;

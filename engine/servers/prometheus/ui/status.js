@@ -1,15 +1,11 @@
 // The status pages: server, storage, Alertmanagers, flags and configuration.
-import {byId, changed, fill, fillList, linkTo, make, span} from './page.js';
+import {byId, fill, linkTo, listItems, make, now, reconcile, span} from './page.js';
 import {ask} from './api.js';
 import {formatTime, timeOf} from './values.js';
 
 const card = (title, ...content) => make('div', {class: 'card'}, make('h2', {}, title), ...content);
 
-function list(pairs) {
-  const element = make('dl', {});
-  fillList(element, pairs);
-  return element;
-}
+const list = (pairs) => make('dl', {}, ...listItems(pairs));
 
 const row = (...cells) => make('tr', {}, ...cells.map((cell) => make('td', {}, cell)));
 const table = (heads, rows) => make('table', {}, make('thead', {}, make('tr', {}, ...heads.map((head) => make('th', {}, head)))),
@@ -23,21 +19,20 @@ function alertmanagerCards({activeAlertmanagers, droppedAlertmanagers}) {
 }
 
 export async function showAlertmanagers(content) {
-  const response = await ask('alertmanagers');
-  if (changed('alertmanagers', response)) fill(content, ...alertmanagerCards(response));
+  reconcile(content, alertmanagerCards(await ask('alertmanagers')));
 }
 
 export async function showServer(content) {
   const [runtime, build, alertmanagers] =
     await Promise.all(['status/runtimeinfo', 'status/buildinfo', 'alertmanagers'].map((path) => ask(path)));
   const loaded = runtime.reloadConfigSuccess ? 'loaded' : 'the last reload failed: the one before is in force';
-  fill(content, make('div', {class: 'columns'},
-    card('Server', list([['Up since', timeOf(runtime.startTime)], ['For', span(Date.now() - Date.parse(runtime.startTime))],
+  reconcile(content, [make('div', {class: 'columns'},
+    card('Server', list([['Up since', timeOf(runtime.startTime)], ['For', span(now() - Date.parse(runtime.startTime))],
       ['Configuration', make('span', {class: runtime.reloadConfigSuccess ? '' : 'fault'}, loaded)],
       ['Loaded', timeOf(runtime.lastConfigTime)], ['Keeps samples', runtime.storageRetention],
       ['Repairs of the log', String(runtime.corruptionCount)], ...(runtime.CWD ? [['Folder', runtime.CWD]] : [])])),
     card('Build', list([['Speaks as', 'Prometheus ' + build.version], ['Is', build.revision]])),
-    ...alertmanagerCards(alertmanagers)));
+    ...alertmanagerCards(alertmanagers))]);
 }
 
 export async function showStorage(content) {
@@ -46,18 +41,18 @@ export async function showStorage(content) {
   const isEmpty = minTime > maxTime;
   const counts = (title, heading, entries) => card(title,
     table(['Name', heading], entries.map(({name, value}) => row(name, value.toLocaleString('en')))));
-  if (!changed('storage', status)) return;
-  fill(content, card('In memory', list([['Series', numSeries.toLocaleString('en')], ['Chunks', chunkCount.toLocaleString('en')],
+  reconcile(content, [card('In memory', list([['Series', numSeries.toLocaleString('en')], ['Chunks', chunkCount.toLocaleString('en')],
     ['Pairs of labels', numLabelPairs.toLocaleString('en')], ['Oldest sample', isEmpty ? 'none' : formatTime(minTime)],
     ['Newest sample', isEmpty ? 'none' : formatTime(maxTime)]])),
   make('div', {class: 'columns'},
     counts('Metrics with the most series', 'Series', status.seriesCountByMetricName),
     counts('Labels with the most values', 'Values', status.labelValueCountByLabelName),
     counts('Labels that take the most memory', 'Bytes', status.memoryInBytesByLabelName),
-    counts('Pairs with the most series', 'Series', status.seriesCountByLabelValuePair)));
+    counts('Pairs with the most series', 'Series', status.seriesCountByLabelValuePair))]);
 }
 
 export async function showFlags(content) {
+  if (content.firstChild) return; // flags change only with a restart
   const flags = Object.entries(await ask('status/flags'));
   const body = make('tbody', {});
   const search = make('input', {type: 'search', placeholder: 'Name or value', 'aria-label': 'Search', oninput: update});
@@ -72,8 +67,8 @@ export async function showFlags(content) {
 
 export async function showConfiguration(content) {
   const {yaml} = await ask('status/config');
-  if (!changed('configuration', yaml)) return;
-  const copy = make('button', {type: 'button', 'data-key': 'copy', onclick: async () => {
+  if (byId('config')?.textContent === yaml) return;
+  const copy = make('button', {type: 'button', onclick: async () => {
     try {
       await navigator.clipboard.writeText(yaml);
       byId('notice').textContent = 'The configuration is in the clipboard.';

@@ -1,5 +1,5 @@
 // The Targets and Service discovery pages.
-import {fill, linkTo, make, quote, span} from './page.js';
+import {linkTo, make, quote, reconcile, span} from './page.js';
 import {ask} from './api.js';
 import {foldable, labelChips, prepare} from './alerting.js';
 import {ago, tookText} from './values.js';
@@ -23,15 +23,12 @@ export async function showTargets(content) {
     filter.setCount(health, activeTargets.filter((target) => target.health === health).length);
   const matchesFilter = (target) => filter.isOn(target.health) && filter.finds(target.scrapeUrl, target.labels);
   const pools = [...groupByPool(activeTargets)].filter(([, targets]) => targets.some(matchesFilter));
-  fill(list, ...pools.map(([pool, targets]) => {
+  reconcile(list, pools.map(([pool, targets]) => {
     const up = targets.filter((target) => target.health === 'up').length;
     return make('article', {class: 'card'}, foldable('pool ' + pool, true, [make('b', {}, pool), ' ',
       make('span', {class: up === targets.length ? 'count' : 'state down'}, up + ' of ' + targets.length + ' up')],
     ...targets.filter(matchesFilter).map(targetItem)));
-  }));
-  if (!pools.length)
-    fill(list, make('p', {class: 'empty'}, activeTargets.length ? 'No target fits.'
-      : 'No targets yet: they are there some five seconds after a start.'));
+  }), activeTargets.length ? 'No target fits.' : 'No targets yet: they are there some five seconds after a start.');
 }
 
 const lines = (labels) => Object.entries(labels).map(([name, value]) => make('div', {}, name + '=' + quote(value)));
@@ -40,13 +37,12 @@ export async function showDiscovery(content) {
   const {activeTargets, droppedTargets} = await ask('targets');
   const dropped = droppedTargets.map((target) => ({...target, scrapePool: target.scrapePool || target.discoveredLabels.job}));
   const pools = [...groupByPool([...activeTargets, ...dropped])];
-  fill(content, ...pools.map(([pool, targets]) => {
+  reconcile(content, pools.map(([pool, targets]) => {
     const active = targets.filter((target) => target.labels).length;
     return make('article', {class: 'card'}, foldable('discovered ' + pool, pools.length < 5, [make('b', {}, pool), ' ',
       make('span', {class: 'count'}, active + ' of ' + targets.length + ' targets are scraped')],
     make('table', {class: 'wide'}, make('thead', {}, make('tr', {}, make('th', {}, 'Discovered'), make('th', {}, 'Scraped as'))),
       make('tbody', {}, ...targets.map((target) => make('tr', {}, make('td', {}, ...lines(target.discoveredLabels)),
         make('td', {}, ...(target.labels ? lines(target.labels) : [make('i', {}, 'dropped by relabelling')]))))))));
-  }));
-  if (!pools.length) fill(content, make('p', {class: 'empty'}, 'Nothing is discovered yet.'));
+  }), 'Nothing is discovered yet.');
 }

@@ -1,5 +1,5 @@
 // Formatting and parsing of durations, times, series and numbers.
-import {make, quote} from './page.js';
+import {make, now, quote} from './page.js';
 
 const units = [['y', 31536000], ['w', 604800], ['d', 86400], ['h', 3600], ['m', 60], ['s', 1]];
 
@@ -51,7 +51,7 @@ export const formatClock = (milliseconds) => toIsoString(milliseconds, isLocal).
 export function parseTime(text, isLocalClock = isLocal) {
   const parts = /^(?:(\d{4}-\d\d-\d\d)[ T])?(\d\d:\d\d(?::\d\d)?)$/.exec(text.trim());
   if (!parts) return null;
-  const parsed = Date.parse((parts[1] || toIsoString(Date.now(), isLocalClock).slice(0, 10)) + 'T' + parts[2]
+  const parsed = Date.parse((parts[1] || toIsoString(now(), isLocalClock).slice(0, 10)) + 'T' + parts[2]
     + (isLocalClock ? '' : 'Z'));
   return Number.isNaN(parsed) ? null : parsed;
 }
@@ -92,7 +92,7 @@ export function shortNumber(value) {
 
 /* Formats an API timestamp as "3s ago". Year 1, Go's zero time, means "never". */
 export function ago(iso, formatDuration) {
-  const elapsed = Date.now() - Date.parse(iso);
+  const elapsed = now() - Date.parse(iso);
   return iso.startsWith('0001-') ? 'never' : elapsed < 1000 ? 'just now' : formatDuration(elapsed) + ' ago';
 }
 

@@ -4,7 +4,7 @@
 
 namespace halab::promql {
 
-tl::unexpected<Error> Account::tooMany()
+std::unexpected<Error> Account::tooMany()
 {
     return fail(ErrorKind::Limit, "query processing would load too many samples into memory in query execution");
 }

@@ -66,7 +66,7 @@ public:
     /// What the original counts when it puts a node's operands together step by step.
     Status combine(const Operands& operands, const Block& result);
 
-    static tl::unexpected<Error> tooMany();
+    static std::unexpected<Error> tooMany();
 
 private:
     std::int64_t m_max, m_current = 0, m_peak = 0;

@@ -157,7 +157,7 @@ void Block::countSamples(std::span<std::uint64_t> counts) const
     }
 }
 
-tl::unexpected<Error> sameLabelset()
+std::unexpected<Error> sameLabelset()
 {
     return fail(ErrorKind::InvalidInput, "vector cannot contain metrics with the same labelset");
 }

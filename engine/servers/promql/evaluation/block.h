@@ -97,6 +97,6 @@ void mapCells(Block& block, const StopFlag& stop, F f)
 }
 
 /// The original's words for two elements with equal labels.
-tl::unexpected<Error> sameLabelset();
+std::unexpected<Error> sameLabelset();
 
 } // namespace halab::promql

@@ -176,7 +176,7 @@ private:
         return {};
     }
 
-    tl::unexpected<Error> duplicate(const model::Labels& one, const model::Labels& known) const
+    std::unexpected<Error> duplicate(const model::Labels& one, const model::Labels& known) const
     {
         // Here the name is a label like others, if it is asked for.
         const auto group = LabelPart(m_matching.labels, m_matching.on, false).of(one);

@@ -119,7 +119,7 @@ Result<Block> Evaluator::node(const MatrixSelector&, const Grid&) { return Block
 
 Result<Block> Evaluator::node(const Subquery& node, const Grid& grid)
 {
-    return evaluateSubquery(node, grid).map(&SubqueryResult::block);
+    return evaluateSubquery(node, grid).transform([](SubqueryResult&& result) { return std::move(result.block); });
 }
 
 Result<Grid> Evaluator::subqueryGrid(const Subquery& node, const Grid& grid) const

@@ -1,5 +1,7 @@
 #include "promql/functions.h"
 
+#include "base/gotext.h"
+
 #include <algorithm>
 #include <array>
 #include <cmath>
@@ -12,13 +14,6 @@ namespace halab::promql {
 namespace time_family {
 
 constexpr std::uint64_t secondsPerDay = 86'400;
-
-/// Go's int64(float64) on amd64: out of range is the smallest number.
-std::int64_t toInteger(double v)
-{
-    constexpr double limit = 9223372036854775808.0;
-    return v >= -limit && v < limit ? static_cast<std::int64_t>(v) : std::numeric_limits<std::int64_t>::min();
-}
 
 /// A time in Go's count: seconds since a year so early that none is negative, wrapping where a number ends. Years
 /// repeat after 400.
@@ -86,7 +81,7 @@ Result<Block> datePart(BlockCall& call)
         return Block::scalar(std::move(cells));
     }
     auto block = std::move(call.vector(0));
-    mapCells(block, call.stop, [](double v, std::size_t) { return part(Moment(toInteger(v))); });
+    mapCells(block, call.stop, [](double v, std::size_t) { return part(Moment(toGoInteger(v))); });
     block.dropNames();
     return block;
 }

@@ -62,11 +62,11 @@ public:
     {
     }
 
-    tl::expected<FloatHistogram, HistogramParseError> parse()
+    std::expected<FloatHistogram, HistogramParseError> parse()
     {
         while (m_text.substr(m_position) != "}}")
             if (!parseField())
-                return tl::unexpected(m_error);
+                return std::unexpected(m_error);
         setCounts(m_positiveCounts, m_positiveOffset, m_histogram.positive);
         setCounts(m_negativeCounts, m_negativeOffset, m_histogram.negative);
         return std::move(m_histogram);
@@ -221,7 +221,7 @@ private:
 
 } // namespace
 
-tl::expected<FloatHistogram, HistogramParseError> parseDescription(std::string_view text)
+std::expected<FloatHistogram, HistogramParseError> parseDescription(std::string_view text)
 {
     return DescriptionParser(text).parse();
 }

@@ -3,10 +3,9 @@
 // Native histograms, which are supported only in rule unit tests: `{{schema:1 count:5 sum:8 buckets:[2 3]}}`.
 // Source: Prometheus 3.5 model/histogram/float_histogram.go.
 
-#include <tl/expected.hpp>
-
 #include <cstddef>
 #include <cstdint>
+#include <expected>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -85,6 +84,6 @@ struct HistogramParseError {
     bool pointsAtLineStart = false; ///< Prometheus reports this error at the start of the line
 };
 /// Parses the `{{…}}` notation of rule tests. `text` must start with "{{".
-tl::expected<FloatHistogram, HistogramParseError> parseDescription(std::string_view text);
+std::expected<FloatHistogram, HistogramParseError> parseDescription(std::string_view text);
 
 } // namespace halab::promql::native

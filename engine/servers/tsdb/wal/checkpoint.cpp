@@ -15,14 +15,14 @@ Status Checkpoint::begin()
     if (const auto before = lastCheckpoint(m_disk, m_plan.folder)) {
         auto inside = listSegments(m_disk, before->path);
         if (!inside)
-            return tl::unexpected(inside.error());
+            return std::unexpected(inside.error());
         for (const auto index : *inside)
             m_inputs.push_back(segmentPath(before->path, index));
         from = before->index + 1;
     }
     auto segments = listSegments(m_disk, m_plan.folder);
     if (!segments)
-        return tl::unexpected(segments.error());
+        return std::unexpected(segments.error());
     for (const auto index : *segments)
         if (index >= from && index <= m_plan.last)
             m_inputs.push_back(segmentPath(m_plan.folder, index));

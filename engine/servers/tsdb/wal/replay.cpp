@@ -53,7 +53,7 @@ Status Replay::makeNextSegment()
     const auto path = segmentPath(m_folder, m_nextIndex);
     auto made = m_host.disk().openAppend(path);
     if (!made)
-        return tl::unexpected(made.error());
+        return std::unexpected(made.error());
     m_parts.push_back({path, m_nextIndex});
     m_status.max = static_cast<int>(m_nextIndex);
     return {};

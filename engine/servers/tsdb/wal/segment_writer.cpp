@@ -19,7 +19,7 @@ Status SegmentWriter::open(SegmentIndex index)
     HALAB_TRY(close());
     auto file = m_disk.openAppend(segmentPath(m_folder, index));
     if (!file)
-        return tl::unexpected(file.error());
+        return std::unexpected(file.error());
     m_file = std::move(*file);
     m_index = index;
     m_flushed = m_synced = 0;
@@ -117,7 +117,7 @@ Status SegmentWriter::mend()
     HALAB_TRY(m_disk.truncate(path, m_flushed));
     auto file = m_disk.openAppend(path);
     if (!file)
-        return tl::unexpected(file.error());
+        return std::unexpected(file.error());
     m_file = std::move(*file);
     m_synced = std::min(m_synced, m_flushed);
     m_isTorn = false;

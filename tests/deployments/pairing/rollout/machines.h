@@ -32,8 +32,8 @@ public:
         fs::create_directory(m_base + "/bin");
         for (const char* name : {"amtool", "apt", "curl", "docker", "groupadd", "id", "promtool", "runuser", "sleep",
                  "ssh", "sudo", "sysctl", "systemctl", "timeout", "useradd"})
-            fs::create_symlink(
-                sourceFolder().toStdString() + "/tests/pairing/rollout/stand_in.sh", m_base + "/bin/" + name);
+            fs::create_symlink(sourceFolder().toStdString() + "/tests/deployments/pairing/rollout/stand_in.sh",
+                m_base + "/bin/" + name);
     }
 
     /// Returns the path at which each machine sees its own files.

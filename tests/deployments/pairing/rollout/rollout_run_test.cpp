@@ -1,6 +1,6 @@
 // Runs the rollout, a later change and the undo of varied deployments, on machines that are temporary folders.
 
-#include "common/file_patch.h"
+#include "common/output/file_patch.h"
 #include "pairing/rollout/varied_stacks.h"
 #include "pairing/undo/undo.h"
 #include "support/registry.h"

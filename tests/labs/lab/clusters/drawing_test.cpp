@@ -1,7 +1,6 @@
 // Tests the gestures of the cluster editor in the engine: links, renaming, replicas, undo and weak spots.
 // HALAB_SEEDS=50 applies random gestures with 50 seeds, from HALAB_SEED on.
 
-#include "base/ranges.h"
 #include "base/text.h"
 #include "cluster/design/link_edits.h"
 #include "cluster/design/link_settings.h"
@@ -14,12 +13,14 @@
 #include "exercise/snapshot.h"
 #include "export/target.h"
 #include "lab/design_state.h"
-#include "rootcause/drill_input.h"
 #include "support/opened_cluster.h"
 #include "support/random_design_edits.h"
 #include "support/registry.h"
+#include "verdict/drill_input.h"
 
 #include <QTest>
+
+#include <algorithm>
 
 using namespace halab;
 using namespace halab::lab;
@@ -73,7 +74,7 @@ class DrawingTest : public QObject {
     static void verifyFilesMatchPicture(test::OpenedCluster& cluster, const std::string& story)
     {
         cluster.runFor(2s);
-        const auto saved = rootcause::loadLabDrillInput(cluster.session().asLabFiles());
+        const auto saved = verdict::loadLabDrillInput(cluster.session().asLabFiles());
         QVERIFY2(saved, (story + (saved ? "" : saved.error().toString())).c_str());
         Exercise reread;
         reread.nodes = saved->ownCluster().nodes;
@@ -254,7 +255,8 @@ private Q_SLOTS:
             const auto link = linkOfEdit(edit);
             QVERIFY2(result || (!link && session.asLabFiles() == files.back()), story.c_str());
             QVERIFY2(!link ||
-                    containsValue(listDesignLinks(session.exercise().nodes), *link) == (edit.verb == DesignEdit::link),
+                    std::ranges::contains(listDesignLinks(session.exercise().nodes), *link) ==
+                        (edit.verb == DesignEdit::link),
                 story.c_str());
             if (result)
                 files.push_back(session.asLabFiles());

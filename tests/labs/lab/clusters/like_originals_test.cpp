@@ -4,12 +4,12 @@
 #include "base/rfc3339.h"
 #include "convert/cluster.h"
 #include "deploy/sources/source.h"
-#include "explain/delivery_tracker.h"
 #include "host/vocabulary.h"
 #include "lab/recording/resume_recording.h"
 #include "lab/runner/posted_alerts.h"
 #include "lab/support.h"
 #include "support/registry.h"
+#include "tracking/delivery_tracker.h"
 
 #include <map>
 #include <memory>
@@ -122,7 +122,7 @@ private:
 
     QTemporaryDir m_folder;
     std::map<std::string, int> m_eventCounts;
-    explain::DeliveryTracker m_deliveries;
+    tracking::DeliveryTracker m_deliveries;
     std::vector<std::string> m_members;
     std::unique_ptr<Session> m_session;
 };
@@ -243,7 +243,7 @@ private Q_SLOTS:
         const auto machine = halab::makeMachineHost();
         auto& disk = machine->host().disk();
         const auto recording = halab::lab::readRecordingFile(
-            disk, halab::test::lab::sourceFolder() + "/tests/lab/recordings/killed-in-version-1.halab");
+            disk, halab::test::lab::sourceFolder() + "/tests/labs/lab/recordings/killed-in-version-1.halab");
         QVERIFY2(recording.has_value(), recording ? "" : recording.error().toString().c_str());
         const QTemporaryDir folder;
         const auto lab = halab::lab::extractRecordedLab(disk, folder.path().toStdString(), recording->lab);

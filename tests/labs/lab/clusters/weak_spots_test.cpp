@@ -4,10 +4,10 @@
 #include "base/text.h"
 #include "cluster/nodes/kinds.h"
 #include "drill/weak_spots.h"
-#include "rootcause/judge.h"
 #include "support/opened_cluster.h"
 #include "support/random_design_edits.h"
 #include "support/registry.h"
+#include "verdict/judge.h"
 
 #include <QTest>
 
@@ -34,8 +34,8 @@ class WeakSpotsTest : public QObject {
 
     static drill::DrillReport searchWeakSpots(Session& session)
     {
-        rootcause::DeploymentDrill runner(
-            rootcause::loadLabDrillInput(session.asLabFiles()).value(), optionsFor(rootcause::JudgeDepth::EachFailure));
+        verdict::DeploymentDrill runner(
+            verdict::loadLabDrillInput(session.asLabFiles()).value(), optionsFor(verdict::JudgeDepth::EachFailure));
         runner.finish();
         return runner.result().report;
     }

@@ -66,7 +66,7 @@ NearMiss parseNearMiss(const halab::yaml::Node& node, halab::lab::Reading& conte
 
 std::vector<NearMiss> loadNearMisses(const std::string& lab)
 {
-    const auto path = lt::sourceFolder() + "/tests/lab/near_misses/" + lab + ".yaml";
+    const auto path = lt::sourceFolder() + "/tests/labs/lab/near_misses/" + lab + ".yaml";
     QFile file(QString::fromStdString(path));
     if (!file.open(QIODevice::ReadOnly))
         return {};

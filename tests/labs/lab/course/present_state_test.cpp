@@ -267,7 +267,7 @@ private Q_SLOTS:
     void knowsEveryDeclaredEventKind()
     {
         std::set<std::string> declared;
-        for (const auto* module : {"host", "exercise", "cluster/design"}) {
+        for (const auto* module : {"core/host", "labs/exercise", "labs/cluster/design"}) {
             QFile header(QString::fromStdString(lt::sourceFolder() + "/engine/" + module + "/vocabulary.h"));
             QVERIFY(header.open(QIODevice::ReadOnly));
             const auto kinds = QString(header.readAll()).section("} // namespace halab::kind", 0, 0);

@@ -4,6 +4,9 @@
 #include "exercise/exercise.h"
 #include "host/random.h"
 #include "lab/journal/replay.h"
+#include "lab/journal/step_restart.h"
+#include "lab/recording/recording.h"
+#include "lab/runner/runner.h"
 #include "lab/support.h"
 #include "support/registry.h"
 
@@ -201,6 +204,21 @@ private Q_SLOTS:
         QVERIFY(!replayed);
         QVERIFY2(
             replayed.error().message.find("another version") != std::string::npos, replayed.error().message.c_str());
+    }
+
+    /// An inspector page that stays open fills the journal. It must not grow further, and must not lose an action.
+    void fullJournalKeepsActionsAndIsNotReplayed()
+    {
+        const lt::LabFolder folder(lt::smallLab());
+        const auto run = journal::open({.labFolder = folder.path(), .runtime = "simulated", .records = true}).value();
+        QVERIFY(run->world().runUntil([&] { return run->runner().currentStep() == 0; }, 1min));
+        for (std::size_t input = 0; input < journal::journalEntriesMax + 10; ++input)
+            run->cancelRequest(input);
+        QVERIFY(lt::act(*run, "stop", "hook"));
+        QCOMPARE(run->journal().entries.size(), journal::journalEntriesMax + 1);
+        QVERIFY(journal::isCurrentStepDirty(*run));
+        QVERIFY(!journal::planStepRestart(*run).value().until);
+        QVERIFY(halab::lab::readRecording(run->recording({}).value()).value().result.journal.empty());
     }
 
     void rejectsReplayOfRealTimeRun()

@@ -16,7 +16,7 @@ private Q_SLOTS:
         QTest::addColumn<QByteArray>("line");
         for (const char* release : {"1", "1.1"}) {
             QFile file(QString::fromStdString(
-                lt::sourceFolder() + "/tests/lab/recordings/progress-of-version-" + release + ".txt"));
+                lt::sourceFolder() + "/tests/labs/lab/recordings/progress-of-version-" + release + ".txt"));
             QVERIFY(file.open(QIODevice::ReadOnly));
             for (const auto& line : file.readAll().trimmed().split('\n'))
                 QTest::addRow("%s of %s", line.left(line.indexOf(' ')).constData(), release) << line;

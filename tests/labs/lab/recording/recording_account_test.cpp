@@ -62,7 +62,9 @@ private Q_SLOTS:
         QCOMPARE(stop.moments.front().text, std::string("You stopped hook"));
         QVERIFY(!stop.decisiveMoments.empty());
         // The recorded view shows the node running before the command and stopped after it.
-        const auto stateAt = [&](halab::Time at) { return halab::lab::snapshotAt(recording, at).nodes.front().state; };
+        const auto stateAt = [&](halab::Time at) {
+            return halab::lab::picturesAt(recording, {at}, {}).at(at).snapshot.nodes.front().state;
+        };
         QCOMPARE(int(stateAt(stop.moments.front().at - 200ms)), int(halab::lab::NodeState::Running));
         QCOMPARE(int(stateAt(stop.moments.front().at + 500ms)), int(halab::lab::NodeState::Stopped));
     }
@@ -128,7 +130,7 @@ private Q_SLOTS:
     {
         const auto machine = halab::makeMachineHost();
         const auto recording = halab::lab::readRecordingFile(
-            machine->host().disk(), lt::sourceFolder() + "/tests/lab/recordings/version-1.halab");
+            machine->host().disk(), lt::sourceFolder() + "/tests/labs/lab/recordings/version-1.halab");
         QVERIFY2(recording.has_value(), recording ? "" : recording.error().toString().c_str());
         QCOMPARE(recording->lab.id, std::string("silence-sync"));
         const auto summary = halab::lab::summarizeRecording(*recording);

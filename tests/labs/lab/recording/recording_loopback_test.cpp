@@ -1,6 +1,7 @@
 // Tests recordings of runs on real sockets.
 
 #include "base/gzip_stream.h"
+#include "lab/journal/journaled_session.h"
 #include "recording_helpers.h"
 #include "support/real_time.h"
 
@@ -19,6 +20,18 @@ private Q_SLOTS:
         QVERIFY2(halab::test::lab::playSolved(*session, std::chrono::hours{1}),
             halab::test::lab::describe(*session).constData());
         recorded::verifyRegradeMatchesRun(*session);
+    }
+
+    void journalOfRealTimeRunHasOnlyActions()
+    {
+        const auto run =
+            halab::lab::journal::open({.labFolder = lt::sourceFolder() + "/labs/silence-sync", .timing = "classroom"})
+                .value();
+        halab::http::Request poll;
+        poll.path = "/api/v2/status";
+        run->cancelRequest(run->request("alertmanager-1", poll, 1s, [](const auto&) {}));
+        QVERIFY(lt::act(*run, "kill", "alertmanager-1").has_value());
+        QCOMPARE(run->journal().entries.size(), std::size_t{1});
     }
 
     void recordingHasNoLocalPathsOrHostname()

@@ -4,11 +4,17 @@
 #include "base/compression.h"
 #include "base/gzip_stream.h"
 #include "host/vocabulary.h"
+#include "host/world.h"
 #include "lab/recording/recorded_snapshot_builder.h"
 #include "lab/recording/recording.h"
+#include "lab/recording/recording_writer.h"
 #include "lab/recording/regrader.h"
 #include "recording_helpers.h"
+#include "support/heap_usage.h"
 #include "support/registry.h"
+
+#include <QRandomGenerator>
+#include <QTemporaryDir>
 
 #include <cmath>
 
@@ -73,7 +79,7 @@ private Q_SLOTS:
         halab::lab::RecordedSnapshotBuilder builder(recording.lab);
         auto entry = recording.entries.begin();
         for (const auto& [at, picture] : lasting) {
-            for (; entry != recording.entries.end(); ++entry) {
+            for (; entry != halab::lab::RecordedEntries::end(); ++entry) {
                 const auto* change = std::get_if<halab::lab::ViewChange>(&*entry);
                 if (change && change->at > at)
                     break;
@@ -132,6 +138,50 @@ private Q_SLOTS:
         QCOMPARE(recorded::formatGuide((*regrade)->guide()), recorded::formatGuide(liveGuide));
     }
 
+    /// The file is larger than Disk::read() allows.
+    void longRunIsCompleteAndTakesConstantMemory()
+    {
+        constexpr int responses = 300;
+        constexpr std::int64_t memoryMax = 8L * 1024 * 1024;
+        const auto bodyOf = [](int number) { // incompressible
+            QByteArray noise(256 * 1024, Qt::Uninitialized);
+            QRandomGenerator(number).fillRange(reinterpret_cast<quint32*>(noise.data()), noise.size() / 4);
+            return noise.toBase64().toStdString();
+        };
+        const halab::Time start{1h};
+        halab::lab::RecordingWriter writer({.id = "long",
+            .title = {},
+            .runtime = "loopback",
+            .timing = {},
+            .isCluster = true,
+            .startedAt = start,
+            .files = {{"lab.yaml", "halab: 2\n"}}});
+        auto before = halab::test::allocatedBytes();
+        for (int number = 0; number < responses; ++number) {
+            halab::lab::ApiResponse response;
+            response.requestedAt = start + number * 1s;
+            response.text = bodyOf(number);
+            writer.add("node", "/metrics", &response);
+        }
+        QVERIFY(halab::test::allocatedBytes() - before < memoryMax);
+
+        const QTemporaryDir folder;
+        const auto path = folder.filePath("long.halab").toStdString();
+        const auto machine = halab::makeMachineHost();
+        auto& disk = machine->host().disk();
+        QVERIFY(disk.append(path, writer.serialize({.at = start + responses * 1s}).value()));
+        QVERIFY(!disk.read(path));
+        before = halab::test::allocatedBytes() + std::int64_t(disk.size(path).value());
+        const auto recording = halab::lab::readRecordingFile(disk, path);
+        QVERIFY2(recording, recording ? "" : recording.error().message.c_str());
+        int count = 0;
+        for (const auto& entry : recording->entries) {
+            QVERIFY(*std::get<halab::lab::RecordedApiResponse>(entry).body == bodyOf(count++));
+            QVERIFY(halab::test::allocatedBytes() - before < memoryMax);
+        }
+        QCOMPARE(count, responses);
+    }
+
     void distinguishesForeignDamagedAndNewerFiles_data()
     {
         QTest::addColumn<QByteArray>("bytes");
@@ -165,6 +215,15 @@ private Q_SLOTS:
         addRow("without its end", gzipped(text.substr(0, text.rfind("{\"end\""))),
             "this recording is damaged: its end is missing");
         addRow("with an unknown line", gzipped(unknown), "this recording is damaged: line ");
+        std::string expanding = text.substr(0, text.find('\n') + 1); // each body repeats the 4 MB of the first
+        expanding += "{\"body\":1,\"text\":\"" + std::string(4'000'000, 'x') + "\\n\"}\n";
+        for (int body = 2; body < 2000; ++body)
+            expanding += QStringLiteral("{\"body\":%1,\"like\":%2,\"lines\":[[0,1]]}\n"
+                                        "{\"api\":\"a\",\"path\":\"/\",\"at\":1,\"status\":200,\"body\":%1}\n")
+                             .arg(body)
+                             .arg(body - 1)
+                             .toStdString();
+        addRow("expanding without end", gzipped(expanding), "this recording is damaged: its responses are too large");
         addRow("a file outside", gzipped(outside), "this recording is damaged: line 2");
         addRow("from a later version", gzipped(newerVersion),
             "this recording was made by a newer version of HA Lab: it has format 2, and this version reads format 1");

@@ -3,6 +3,7 @@
 #include "gui/kit/theme/shapes.h"
 #include "gui/kit/theme/theme.h"
 #include "gui/kit/widgets/controls/wheel_forwarding.h"
+#include "gui/kit/widgets/widget_factories.h"
 
 #include <QKeyEvent>
 #include <QLineEdit>
@@ -24,28 +25,11 @@ NumberField::NumberField(QWidget* parent)
     setDecimals(0);
     setButtonSymbols(NoButtons);
     setSizePolicy(QSizePolicy::Fixed, QSizePolicy::Fixed);
-    m_decrementButton = makeStepButton("less", tr("One less"), -1);
-    m_incrementButton = makeStepButton("more", tr("One more"), 1);
+    m_decrementButton = makeStepButton(this, "less", tr("One less"), -1);
+    m_incrementButton = makeStepButton(this, "more", tr("One more"), 1);
     connect(this, &QDoubleSpinBox::valueChanged, this, &NumberField::updateStepButtons);
     connect(&Theme::instance(), &Theme::changed, this, &NumberField::applyTheme);
     applyTheme();
-}
-
-QToolButton* NumberField::makeStepButton(const char* name, const QString& text, int steps)
-{
-    auto* button = new QToolButton(this);
-    button->setObjectName(QString::fromLatin1(name));
-    button->setAccessibleName(text);
-    button->setToolTip(text);
-    button->setProperty("kind", "inside");
-    button->setFocusPolicy(Qt::NoFocus); // the arrow keys do the same
-    button->setCursor(Qt::ArrowCursor);
-    button->setAutoRepeat(true);
-    connect(button, &QToolButton::clicked, this, [this, steps] {
-        setFocus(Qt::MouseFocusReason);
-        stepBy(steps);
-    });
-    return button;
 }
 
 int NumberField::buttonWidth() const { return 2 * Theme::letter(); }

@@ -25,7 +25,6 @@ protected:
     void resizeEvent(QResizeEvent* event) override;
 
 private:
-    QToolButton* makeStepButton(const char* name, const QString& text, int steps);
     int buttonWidth() const;
     void applyTheme();
     /// Disables − at the minimum and + at the maximum.

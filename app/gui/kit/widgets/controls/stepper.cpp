@@ -3,6 +3,7 @@
 #include "gui/kit/theme/shapes.h"
 #include "gui/kit/theme/theme.h"
 #include "gui/kit/widgets/controls/wheel_forwarding.h"
+#include "gui/kit/widgets/widget_factories.h"
 
 #include <QKeyEvent>
 #include <QLineEdit>
@@ -26,28 +27,11 @@ Stepper::Stepper(QWidget* parent)
     setButtonSymbols(NoButtons);
     setAlignment(Qt::AlignCenter);
     setSizePolicy(QSizePolicy::Fixed, QSizePolicy::Fixed);
-    m_decrementButton = makeStepButton("less", tr("One less"), -1);
-    m_incrementButton = makeStepButton("more", tr("One more"), 1);
+    m_decrementButton = makeStepButton(this, "less", tr("One less"), -1);
+    m_incrementButton = makeStepButton(this, "more", tr("One more"), 1);
     connect(this, &QSpinBox::valueChanged, this, &Stepper::updateStepButtons);
     connect(&Theme::instance(), &Theme::changed, this, &Stepper::applyTheme);
     applyTheme();
-}
-
-QToolButton* Stepper::makeStepButton(const char* name, const QString& text, int steps)
-{
-    auto* button = new QToolButton(this);
-    button->setObjectName(QString::fromLatin1(name));
-    button->setAccessibleName(text);
-    button->setToolTip(text);
-    button->setProperty("kind", "inside");
-    button->setFocusPolicy(Qt::NoFocus); // the arrow keys do the same
-    button->setCursor(Qt::ArrowCursor);
-    button->setAutoRepeat(true);
-    connect(button, &QToolButton::clicked, this, [this, steps] {
-        setFocus(Qt::MouseFocusReason);
-        stepBy(steps);
-    });
-    return button;
 }
 
 QSize Stepper::sizeHint() const

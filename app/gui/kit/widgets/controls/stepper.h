@@ -23,7 +23,6 @@ protected:
     void resizeEvent(QResizeEvent* event) override;
 
 private:
-    QToolButton* makeStepButton(const char* name, const QString& text, int steps);
     void applyTheme();
     /// Disables − at the minimum and + at the maximum.
     void updateStepButtons();

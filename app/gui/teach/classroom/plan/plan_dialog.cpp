@@ -151,9 +151,7 @@ QWidget* PlanDialog::makeExerciseList(const CourseInfo& course)
         column->addWidget(planHeading(chapter.title, page));
         for (const auto& lab : chapter.labs) {
             if (!lab.isExercise()) {
-                auto* broken = new WrapLabel(page);
-                broken->setText(planTitle({.lab = lab.id}, chapter.labs));
-                broken->setProperty("role", "error");
+                auto* broken = makePlainLabel(planTitle({.lab = lab.id}, chapter.labs), "error", page);
                 broken->setToolTip(lab.error);
                 column->addWidget(broken);
                 continue;

@@ -72,17 +72,12 @@ QString blockerText(const classroom::Seat& seat, const classroom::ClassTask& tas
         return SeatText::tr("does not have this exercise");
     if (seat.taskBlocker == LoadFailed)
         return SeatText::tr("could not load this exercise");
-    const bool hasNeverOpened = !seat.effectiveProgressIn(task.lab);
-    if (hasNeverOpened && task.isTeachersOwnLab && !seat.canDownloadLabs)
-        return SeatText::tr("older HA Lab, cannot receive it");
     if (now - seat.taskAssignedAt < openGracePeriod)
         return {};
     if (seat.taskBlocker != None)
         return seat.taskBlocker == AwaitingConfirmation ? SeatText::tr("has not agreed to open it")
                                                         : SeatText::tr("is still loading it");
-    if (!hasNeverOpened)
-        return {};
-    return seat.canDownloadLabs ? SeatText::tr("no reason is known") : SeatText::tr("older HA Lab, may not have it");
+    return seat.effectiveProgressIn(task.lab) ? QString() : SeatText::tr("no reason is known");
 }
 
 SeatView seatViewOf(const classroom::Seat& seat, const classroom::ClassTask& task, const LessonCache& lessons, Time now)

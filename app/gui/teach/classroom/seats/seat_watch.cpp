@@ -81,8 +81,6 @@ QString SeatWatch::statusText(const classroom::Roster& roster, const SeatView& s
 {
     if (seat.state == SeatView::State::Offline)
         return seat.stateText();
-    if (roster.cannotBeWatched())
-        return tr("This student's HA Lab is too old to be watched. A newer version is needed.");
     const auto& preview = roster.labPreview();
     if (!preview)
         return tr("Waiting for the picture…");

@@ -49,7 +49,7 @@ BallotCard::BallotCard(QWidget* parent)
     column->addWidget(m_status);
     connect(m_number, &QLineEdit::returnPressed, send, &QPushButton::click);
     connect(send, &QPushButton::clicked, this,
-        [this] { vote(classroom::normalizeVotedNumber(m_number->text().trimmed().toStdString())); });
+        [this] { vote(classroom::normalizeVotedNumber(m_number->text().toStdString())); });
     hide();
 }
 
@@ -122,6 +122,8 @@ void BallotCard::setBallot(const classroom::Ballot& ballot)
     m_numberRow->setVisible(ballot.choices.empty());
     m_numberRow->setEnabled(ballot.isOpen);
     m_choiceArea->setEnabled(ballot.isOpen);
+    if (!ballot.refusal.empty())
+        return m_status->setText(sanitizeLine(ballot.refusal));
     m_status->setText(!ballot.isOpen ? tr("The vote is closed. Look at the screen.")
             : ballot.answer.empty()  ? tr("You can change your vote until your teacher goes on.")
                                      : tr("Your vote is in. Look at the screen."));

@@ -5,6 +5,7 @@
 #include "gui/kit/theme/theme.h"
 #include "gui/kit/widgets/text/display_text.h"
 #include "gui/kit/widgets/text/missing_glyphs.h"
+#include "gui/kit/widgets/widget_factories.h"
 #include "gui/kit/widgets/wrap_label.h"
 
 #include <QDialogButtonBox>
@@ -40,11 +41,10 @@ JoinDialog::JoinDialog(const QString& address, const QString& name, QWidget* par
     form->setHorizontalSpacing(14);
     form->addRow(tr("&Class"), m_addressEdit);
     form->addRow(tr("Your &name"), m_name);
-    auto* privacyNote = new WrapLabel(this);
-    privacyNote->setProperty("role", "muted");
-    privacyNote->setText(
+    auto* privacyNote = makePlainLabel(
         tr("Your teacher sees this name, your step, your points and your answers, and can watch your lab. "
-           "Nothing else on this machine is shared."));
+           "Nothing else on this machine is shared."),
+        "muted", this);
     m_errorLabel->setProperty("role", "error");
     m_errorLabel->setObjectName(QStringLiteral("joinFault"));
     m_errorLabel->hide();

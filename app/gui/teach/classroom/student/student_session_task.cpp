@@ -41,7 +41,7 @@ void StudentSession::onLabDownloaded(const Result<std::string>& bytes, OpenReaso
         setBlocker(classroom::TaskBlocker::LoadFailed,
             tr("The exercise of your class could not be loaded: %1").arg(sanitizeLine(error.message)));
     };
-    const auto bundle = bytes ? lab::LabBundle::fromBytes(*bytes) : tl::unexpected(bytes.error());
+    const auto bundle = bytes ? lab::LabBundle::fromBytes(*bytes) : std::unexpected(bytes.error());
     if (!bundle)
         return reportError(bundle.error());
     const auto name = QString::fromStdString(m_task.labId());

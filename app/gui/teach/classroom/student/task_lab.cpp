@@ -1,6 +1,6 @@
 #include "gui/teach/classroom/student/task_lab.h"
 
-#include "common/user_labs.h"
+#include "common/labs/user_labs.h"
 #include "gui/learn/course/lab_list.h"
 
 namespace halab::app {

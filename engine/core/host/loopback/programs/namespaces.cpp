@@ -82,7 +82,7 @@ Status NamespaceManager::start()
         return fail(ErrorKind::Io, "cannot start a process: " + errnoText(errno));
     const auto reply = receiveReply();
     if (reply.status.error != 0)
-        return tl::unexpected(toHelperError(reply.status));
+        return std::unexpected(toHelperError(reply.status));
     return {};
 }
 
@@ -136,7 +136,7 @@ Result<Descriptor> NamespaceManager::addHost(HostNumber host, const IpAddress& a
     std::memcpy(&command.address, address.bytes().data(), sizeof command.address);
     auto reply = sendCommand(command);
     if (reply.status.error != 0)
-        return tl::unexpected(toHelperError(reply.status));
+        return std::unexpected(toHelperError(reply.status));
     return std::move(reply.descriptors[0]);
 }
 
@@ -160,7 +160,7 @@ Result<NamespaceManager::Process> NamespaceManager::run(HostNumber host, const L
     auto reply = sendCommand(command,
         joinNullTerminated(strings) + joinNullTerminated(request.arguments) + joinNullTerminated(request.environment));
     if (reply.status.error != 0)
-        return tl::unexpected(toHelperError(reply.status));
+        return std::unexpected(toHelperError(reply.status));
     return Process{.logPipe = std::move(reply.descriptors[0]), .pidFd = std::move(reply.descriptors[1])};
 }
 

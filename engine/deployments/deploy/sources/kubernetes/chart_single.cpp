@@ -2,7 +2,6 @@
 
 #include "base/edit/yaml_nodes.h"
 #include "base/i18n.h"
-#include "base/ranges.h"
 #include "base/text.h"
 #include "deploy/sources/kubernetes/charts.h"
 #include "settings/yaml_values.h"
@@ -130,7 +129,8 @@ void addFlagFromValue(Node& spec, const std::string& flag, const Node& values, s
 Node withoutKeys(Node values, std::string_view readKeys)
 {
     const auto keys = splitAt(readKeys, ' ');
-    std::erase_if(values.members, [&](const yaml::Member& member) { return containsValue(keys, member.key.scalar); });
+    std::erase_if(
+        values.members, [&](const yaml::Member& member) { return std::ranges::contains(keys, member.key.scalar); });
     return values;
 }
 

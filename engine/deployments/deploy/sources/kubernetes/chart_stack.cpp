@@ -4,7 +4,7 @@
 #include "base/edit/yaml_nodes.h"
 #include "base/i18n.h"
 #include "deploy/sources/kubernetes/charts.h"
-#include "deploy/sources/kubernetes/operator.h"
+#include "deploy/sources/kubernetes/operator/operator.h"
 #include "deploy/upstream_releases.h"
 #include "settings/yaml_values.h"
 

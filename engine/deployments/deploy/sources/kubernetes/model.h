@@ -1,6 +1,6 @@
 #pragma once
 
-// Connects a user's manifests to the model in engine/kubernetes.
+// Connects a user's manifests to the model in engine/core/kubernetes.
 
 #include "deploy/sources/kubernetes/cluster_context.h"
 #include "kubernetes/manifest_field.h"

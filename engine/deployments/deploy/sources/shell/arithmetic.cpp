@@ -1,5 +1,7 @@
 #include "deploy/sources/shell/arithmetic.h"
 
+#include "base/ascii.h"
+
 #include <algorithm>
 #include <charconv>
 
@@ -11,11 +13,6 @@ namespace {
 /// two numbers cannot overflow.
 constexpr long long numberMax = 1'000'000'000;
 constexpr int parenthesisDepthMax = 50;
-
-bool isIdentifierCharacter(char c)
-{
-    return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9') || c == '_';
-}
 
 std::optional<long long> parseBoundedInteger(std::string_view text)
 {
@@ -109,7 +106,7 @@ private:
         skipSpaces();
         const bool isBraced = m_remaining.starts_with("${");
         m_remaining.remove_prefix(isBraced ? 2 : m_remaining.starts_with('$') ? 1 : 0);
-        const auto* const end = std::ranges::find_if_not(m_remaining, isIdentifierCharacter);
+        const auto* const end = std::ranges::find_if_not(m_remaining, isAsciiWordCharacter);
         const std::string word(m_remaining.begin(), end);
         m_remaining.remove_prefix(word.size());
         if (isBraced && takeOneOf("}") == '\0')

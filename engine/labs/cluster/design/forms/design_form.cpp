@@ -3,7 +3,6 @@
 #include "alertmanager/config/config.h"
 #include "base/durations.h"
 #include "base/i18n.h"
-#include "base/ranges.h"
 #include "base/text.h"
 #include "cluster/design/design_links.h"
 #include "cluster/design/forms/form_definition.h"
@@ -43,7 +42,7 @@ std::vector<std::string> findServersOfPart(const ClusterDesign& design, const De
         const bool hasPart = part.kind == PartKind::Server
             ? selected != design.nodes.end() && node.kind == selected->kind
             : node.kind == definition.serverKind &&
-                (part.name.empty() || containsValue(definition.list(node), part.name));
+                (part.name.empty() || std::ranges::contains(definition.list(node), part.name));
         if (hasPart)
             out.insert(part.kind == PartKind::Server && node.name == part.name ? out.begin() : out.end(), node.name);
     }
@@ -140,7 +139,7 @@ std::string findNameProblem(const std::string& name, const FormContext& context,
     constexpr std::size_t lengthMax = 100;
     if (name.empty() || name.size() > lengthMax || std::ranges::any_of(name, [](unsigned char c) { return c < ' '; }))
         return I18n::tr("Enter a name of up to 100 characters.");
-    return name != context.name && containsValue(names, name)
+    return name != context.name && std::ranges::contains(names, name)
         ? formatText(I18n::tr("The name “%1” is already in use."), {name})
         : std::string();
 }
@@ -176,8 +175,8 @@ DesignForm readForm(
     const NodeSpec none;
     const NodeSpec& server = out.replicas.empty()
         ? none
-        : *std::ranges::find(
-              design.nodes, containsValue(out.replicas, onlyNode) ? onlyNode : out.replicas.front(), &NodeSpec::name);
+        : *std::ranges::find(design.nodes,
+              std::ranges::contains(out.replicas, onlyNode) ? onlyNode : out.replicas.front(), &NodeSpec::name);
     const FormContext context{
         .design = design, .server = server, .name = part.name, .preset = formValue(typed, presetField)};
     const FormValues stored = definitionOf(part.kind).read(context);
@@ -209,7 +208,7 @@ Result<std::string> writeForm(
         return fail(ErrorKind::InvalidInput, field->label + ": " + field->problem);
     const FormDefinition& definition = definitionOf(part.kind);
     FormChange change{.name = part.name, .before = {}, .after = form.values()};
-    const std::string name = part.kind == PartKind::Server ? part.name : change.after.at(nameField);
+    std::string name = part.kind == PartKind::Server ? part.name : change.after.at(nameField);
     if (part.kind == PartKind::Machine) {
         change.before = readStoredValues(design, part, {});
         HALAB_TRY(definition.write(design, nullptr, change));
@@ -255,7 +254,7 @@ std::vector<std::string> listDesignParts(const ClusterDesign& design, PartKind k
             out.push_back(node.name);
         for (std::string& name :
             node.kind == definition.serverKind ? definition.list(node) : std::vector<std::string>())
-            if (!containsValue(out, name))
+            if (!std::ranges::contains(out, name))
                 out.push_back(std::move(name));
     }
     return out;
@@ -271,7 +270,7 @@ std::vector<DesignPart> findPartsOfNode(const std::vector<NodeSpec>& nodes, cons
     const NodeNameResolver names(nodes);
     std::vector<DesignPart> out;
     const auto add = [&](const NodeSpec& server, const std::string& address, const DesignPart& part) {
-        if (!containsValue(out, part) && containsValue(names.resolve(server, address), node))
+        if (!std::ranges::contains(out, part) && std::ranges::contains(names.resolve(server, address), node))
             out.push_back(part);
     };
     for (const NodeSpec& server : nodes) {

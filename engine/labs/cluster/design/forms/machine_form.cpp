@@ -1,6 +1,5 @@
 // The form of a machine: its host name, IP address and zone.
 #include "base/i18n.h"
-#include "base/ranges.h"
 #include "cluster/design/design.h"
 #include "cluster/design/forms/form_definition.h"
 #include "cluster/nodes/names.h"
@@ -35,7 +34,7 @@ std::vector<FormField> listMachineFields(const FormContext& context, const FormV
     const auto& [title, site, nodes, origin] = context.design;
     const std::string name = formValue(values, nameField), zone = formValue(values, "zone");
     const auto validName = validateNewMachineName(site, nodes, name);
-    const bool isValidZone = zone.empty() || containsValue(site.zones, zone) ||
+    const bool isValidZone = zone.empty() || std::ranges::contains(site.zones, zone) ||
         (validateNewName(site, nodes, zone) && zone != name && site.zones.size() < designedZonesMax);
     return {{.key = nameField,
                 .label = I18n::tr("Host name"),
@@ -79,7 +78,7 @@ Status writeMachine(ClusterDesign& design, NodeSpec* /*server*/, const FormChang
     MachineSpec& machine = *std::ranges::find(design.site.machines, name, &MachineSpec::name);
     machine.address = change.after.at("address");
     const std::string formerZone = std::exchange(machine.zone, zone);
-    if (!zone.empty() && !containsValue(design.site.zones, zone))
+    if (!zone.empty() && !std::ranges::contains(design.site.zones, zone))
         design.site.zones.push_back(zone);
     if (change.isNew())
         adoptUnplacedServers(design, name);

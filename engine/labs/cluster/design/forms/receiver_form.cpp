@@ -3,7 +3,6 @@
 #include "base/durations.h"
 #include "base/file_path.h"
 #include "base/i18n.h"
-#include "base/ranges.h"
 #include "base/text.h"
 #include "base/url.h"
 #include "base/yaml_access.h"
@@ -100,7 +99,7 @@ std::string suggestMatchers(const ClusterDesign& design)
     std::set<std::string> severities{deploy::defaultUrgentSeverity};
     for (const DesignedRule& rule : listAlertingRules(design.nodes))
         if (const auto value = memberText(memberOf(&rule.node, "labels"), "severity");
-            containsValue(deploy::urgentSeverities, value))
+            std::ranges::contains(deploy::urgentSeverities, value))
             severities.insert(value);
     return (severities.size() > 1 ? "severity=~\"" : "severity=\"") + joined(severities, "|") + '"';
 }
@@ -340,7 +339,7 @@ Result<std::string> ensureHeartbeatRule(ClusterDesign& design)
         names.push_back(rule.alert());
     }
     std::string name = "Watchdog";
-    while (containsValue(names, name))
+    while (std::ranges::contains(names, name))
         name.insert(0, "Pair");
     bool isAdded = false;
     for (NodeSpec& node : design.nodes)
@@ -404,7 +403,7 @@ Status removeReceiver(ClusterDesign& design, NodeSpec& server, const std::string
     }));
     // Without its route, the alert would notify people.
     const auto hasReceiver = [&](const NodeSpec& node) {
-        return node.kind == NodeKind::Alertmanager && containsValue(listReceivers(node), name);
+        return node.kind == NodeKind::Alertmanager && std::ranges::contains(listReceivers(node), name);
     };
     if (!heartbeat || memberText(&heartbeat->node, "expr") != heartbeatExpression ||
         std::ranges::any_of(design.nodes, hasReceiver))

@@ -1,7 +1,6 @@
 #include "cluster/design/forms/receiver_routing.h"
 
 #include "alertmanager/config/matcher_parser.h"
-#include "base/ranges.h"
 #include "base/text.h"
 #include "base/yaml_access.h"
 #include "base/yaml_writer.h"
@@ -84,7 +83,7 @@ std::string formatOtherRouteSettings(const yaml::Node& route)
     constexpr std::array<std::string_view, 5> ownKeys{"receiver", "matchers", "match", "match_re", "continue"};
     std::string out;
     for (const auto& [key, value] : route.members)
-        if (!containsValue(ownKeys, key.scalar))
+        if (!std::ranges::contains(ownKeys, key.scalar))
             out += "  " + key.scalar + ": " + formatFlowYaml(value) + "\n";
     return out;
 }

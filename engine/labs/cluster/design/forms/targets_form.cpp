@@ -1,6 +1,5 @@
 // The form of a scrape job: its name, static targets, exporter, labels, scheme and path.
 #include "base/i18n.h"
-#include "base/ranges.h"
 #include "base/text.h"
 #include "base/yaml_access.h"
 #include "base/yaml_writer.h"
@@ -151,7 +150,7 @@ std::vector<FormField> listJobFields(const FormContext& context, const FormValue
         path.empty() || (path.starts_with('/') && path.find_first_of(" ?#\n") == std::string::npos);
     const std::string name = formValue(values, nameField);
     const auto jobs = listJobs(context.server);
-    const bool joinsJob = context.name.empty() && !name.empty() && containsValue(jobs, name);
+    const bool joinsJob = context.name.empty() && !name.empty() && std::ranges::contains(jobs, name);
     std::vector<FormField> out{
         {.key = nameField,
             .label = I18n::tr("Job"),
@@ -283,7 +282,7 @@ FormChange withServerAddresses(const ClusterDesign& design, FormChange change)
             continue;
         for (const std::string& host : {machine->name, machine->address})
             if (const auto address = Endpoint{.host = host, .port = node.webPort}.toString();
-                containsValue(addresses, address) && !containsValue(stored, address)) {
+                std::ranges::contains(addresses, address) && !std::ranges::contains(stored, address)) {
                 std::ranges::replace(addresses, address, webAddressOf(node));
                 change.after["addresses"] = joined(addresses, "\n");
             }

@@ -5,7 +5,6 @@
 #include "base/human_duration.h"
 #include "base/i18n.h"
 #include "base/json.h"
-#include "base/ranges.h"
 #include "base/text.h"
 #include "cluster/design/forms/alerting_rules.h"
 #include "cluster/design/link_settings.h"
@@ -15,6 +14,7 @@
 #include "cluster/nodes/release.h"
 #include "host/vocabulary.h"
 #include "redact/messages.h"
+#include "tracking/event_fields.h"
 
 #include <algorithm>
 
@@ -46,7 +46,7 @@ public:
         if (m_root)
             for (const auto* route : m_root->match(model::Labels::from({labels.begin(), labels.end()})))
                 if (const std::string& name = route->options().receiver;
-                    containsValue(m_notifying, name) && !containsValue(out, name))
+                    std::ranges::contains(m_notifying, name) && !std::ranges::contains(out, name))
                     out.push_back(name);
         return out;
     }
@@ -93,7 +93,7 @@ std::optional<AlertLabelMap> chooseTestLabels(
     std::ranges::transform(listAlertingRules(design.nodes), std::back_inserter(candidates), labelsOfRule);
     const TestAlertRouter routing(server);
     for (const AlertLabelMap& labels : candidates)
-        if (containsValue(routing.receiversOf(labels), receiver))
+        if (std::ranges::contains(routing.receiversOf(labels), receiver))
             return labels;
     return std::nullopt;
 }
@@ -101,10 +101,10 @@ std::optional<AlertLabelMap> chooseTestLabels(
 std::string formatTestAlert(const AlertLabelMap& labels)
 {
     json::Writer out;
-    out.beginArray().beginObject().key("labels").beginObject();
-    for (const auto& [name, value] : labels)
-        out.field(name, value);
-    out.endObject()
+    out.beginArray()
+        .beginObject()
+        .key("labels")
+        .objectOf(labels)
         .key("annotations")
         .beginObject()
         .field("summary", "A test from HA Lab")
@@ -135,7 +135,8 @@ Result<std::string> simulateTestAlert(const ClusterDesign& design, const std::st
     HeadlessCluster cluster(nodes, design.site);
     std::optional<Event> arrival;
     cluster.subscribe(kind::notificationReceived, [&](const Event& event) {
-        if (!arrival && containsValue(findPartsOfNode(allNodes, event.node), DesignPart{PartKind::Receiver, receiver}))
+        if (!arrival &&
+            std::ranges::contains(findPartsOfNode(allNodes, event.node), DesignPart{PartKind::Receiver, receiver}))
             arrival = event;
     });
     HALAB_TRY(cluster.start());
@@ -150,7 +151,7 @@ Result<std::string> simulateTestAlert(const ClusterDesign& design, const std::st
     const std::string heading = formatText(I18n::tr("After %1 in a separate simulation, it got this message:"),
         {formatHumanDuration(std::chrono::round<std::chrono::seconds>(arrival->at - start))});
     return redact::redactMessage(
-        heading + "\n" + arrival->fieldText("title") + "\n\n" + body, redact::findSecretsInFiles(server->files));
+        heading + "\n" + field::title(*arrival) + "\n\n" + body, redact::findSecretsInFiles(server->files));
 }
 
 } // namespace halab::lab

@@ -53,7 +53,7 @@ public:
         if (!objects) {
             m_host.trace().log("error", "kubectl", objects.error().toString());
             m_host.trace().record(kind::configReloaded, {{"ok", false}, {"error", objects.error().toString()}});
-            return tl::unexpected(objects.error());
+            return std::unexpected(objects.error());
         }
         m_appliedObjects = std::make_shared<const ManifestObjects>(std::move(*objects));
         m_host.trace().log("info", "kubectl", "applied " + joined(m_appliedObjects->names));

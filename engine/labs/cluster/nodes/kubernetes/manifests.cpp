@@ -189,7 +189,7 @@ Result<ManifestObjects> readManifests(const std::map<std::string, std::string>& 
         if (errors.empty())
             continue;
         const ManifestError& first = errors.front();
-        return tl::unexpected(Error{.kind = ErrorKind::InvalidInput,
+        return std::unexpected(Error{.kind = ErrorKind::InvalidInput,
             .message = first.message +
                 (first.allowedKeys.empty() ? "" : "; here this model knows " + joined(first.allowedKeys)),
             .file = path,

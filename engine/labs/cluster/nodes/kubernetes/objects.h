@@ -1,7 +1,7 @@
 #pragma once
 
 // The Kubernetes objects that a lab can simulate. The rules for scheduling, eviction and network policies are in
-// engine/kubernetes. docs/kubernetes.md lists the limits of the model.
+// engine/core/kubernetes. docs/kubernetes.md lists the limits of the model.
 
 #include "base/time.h"
 #include "kubernetes/budget.h"
@@ -56,7 +56,7 @@ struct LabPod {
     std::string machine;
     bool isReady = false;
 
-    /// Converts the pod to the type that engine/kubernetes works with.
+    /// Converts the pod to the type that engine/core/kubernetes works with.
     k8s::Pod toModel() const
     {
         k8s::Pod pod{.labels = spec.labels,

@@ -61,14 +61,6 @@ Result<AlertQuery> readAlertQuery(std::string_view text)
     return query;
 }
 
-template <class Map> void writeMap(json::Writer& writer, const char* key, const Map& map)
-{
-    writer.key(key).beginObject();
-    for (const auto& [name, value] : map)
-        writer.field(name, value);
-    writer.endObject();
-}
-
 /// A list that nobody has filled yet is empty; one that is empty after the fact is Go's nil.
 void writeIds(json::Writer& writer, const char* key, const AlertStatus& status, const std::vector<std::string>& ids)
 {
@@ -77,19 +69,16 @@ void writeIds(json::Writer& writer, const char* key, const AlertStatus& status, 
         writer.null();
         return;
     }
-    writer.beginArray();
-    for (const auto& id : ids)
-        writer.string(id);
-    writer.endArray();
+    writer.stringArray(ids);
 }
 
 void writeAlert(json::Writer& writer, const Alert& alert, const AlertStatus& status,
     const std::vector<std::string>& receivers)
 {
     writer.beginObject();
-    writeMap(writer, "labels", alert.labels);
+    writer.key("labels").objectOf(alert.labels);
     if (alert.annotationsGiven)
-        writeMap(writer, "annotations", alert.annotations);
+        writer.key("annotations").objectOf(alert.annotations);
     else
         writer.key("annotations").null();
     writer.field("startsAt", formatRfc3339Nano(alert.startsAt))
@@ -100,10 +89,7 @@ void writeAlert(json::Writer& writer, const Alert& alert, const AlertStatus& sta
         .field("state", alertStateName(status.state));
     writeIds(writer, "silencedBy", status, status.silencedBy);
     writeIds(writer, "inhibitedBy", status, status.inhibitedBy);
-    writer.endObject().key("receivers").beginArray();
-    for (const auto& receiver : receivers)
-        writer.string(receiver);
-    writer.endArray().field("fingerprint", model::fingerprintText(alert.fingerprint())).endObject();
+    writer.endObject().key("receivers").stringArray(receivers).field("fingerprint", model::fingerprintText(alert.fingerprint())).endObject();
 }
 
 bool isShown(const AlertQuery& query, const AlertStatus& status)
@@ -146,7 +132,7 @@ api::DeferredResponse ApiV1::addAlerts(const http::Request& request, const std::
                           std::string_view body) -> api::Checked<std::vector<api::PostableAlert>> {
         auto posted = api_v1::readAlerts(body, traits);
         if (!posted)
-            return tl::unexpected(api_v1::badData(posted.error().message));
+            return std::unexpected(api_v1::badData(posted.error().message));
         return std::move(*posted);
     };
     return m_v2.insert(request, read, "v1",

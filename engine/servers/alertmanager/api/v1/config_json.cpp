@@ -55,22 +55,6 @@ std::string_view nameOf(std::string_view block, std::string_view key)
     return key;
 }
 
-void writeTexts(Writer& writer, const std::vector<std::string>& list)
-{
-    writer.beginArray();
-    for (const auto& text : list)
-        writer.string(text);
-    writer.endArray();
-}
-
-template <class Map> void writeMap(Writer& writer, const Map& map)
-{
-    writer.beginObject();
-    for (const auto& [key, value] : map)
-        writer.field(key, value);
-    writer.endObject();
-}
-
 void writeSettings(Writer& writer, const Settings& settings, std::string_view block);
 
 struct ValueWriter {
@@ -90,8 +74,8 @@ struct ValueWriter {
     void operator()(const std::string& text) const { writer.string(text); }
     void operator()(const Secret& secret) const { writer.string(secret.value.empty() ? "" : "<secret>"); }
     void operator()(Duration d) const { writer.string(formatDuration(d)); }
-    void operator()(const std::vector<std::string>& list) const { writeTexts(writer, list); }
-    void operator()(const StringMap& map) const { writeMap(writer, map); }
+    void operator()(const std::vector<std::string>& list) const { writer.stringArray(list); }
+    void operator()(const StringMap& map) const { writer.objectOf(map); }
     void operator()(const SecretList& list) const
     {
         writer.beginArray();
@@ -154,7 +138,7 @@ void writeList(Writer& writer, std::string_view key, const std::vector<std::stri
     if (list.empty())
         return;
     writer.key(key);
-    writeTexts(writer, list);
+    writer.stringArray(list);
 }
 
 void writeLabels(Writer& writer, std::string_view key, const std::map<std::string, std::string>& labels)
@@ -162,7 +146,7 @@ void writeLabels(Writer& writer, std::string_view key, const std::map<std::strin
     if (labels.empty())
         return;
     writer.key(key);
-    writeMap(writer, labels);
+    writer.objectOf(labels);
 }
 
 void writeMatchers(Writer& writer, std::string_view key, const std::vector<model::Matcher>& matchers)
@@ -308,7 +292,7 @@ std::string configJson(const Config& config)
     if (config.templates.empty())
         writer.null();
     else
-        writeTexts(writer, config.templates);
+        writer.stringArray(config.templates);
     writeIntervals(writer, "mute_time_intervals", config.muteTimeIntervals);
     writeIntervals(writer, "time_intervals", config.timeIntervals);
     writer.endObject();

@@ -23,19 +23,7 @@ inline void fieldUnlessEmpty(json::Writer& json, std::string_view name, const st
 {
     if (texts.empty())
         return;
-    json.key(name).beginArray();
-    for (const auto& text : texts)
-        json.string(text);
-    json.endArray();
-}
-
-/// A map of strings, sorted by key.
-inline void writeMap(json::Writer& json, const std::map<std::string, std::string>& pairs)
-{
-    json.beginObject();
-    for (const auto& [name, value] : pairs)
-        json.field(name, std::string_view(value));
-    json.endObject();
+    json.key(name).stringArray(texts);
 }
 
 /// What json.Encoder writes: the value and a line end.

@@ -92,7 +92,7 @@ private:
         json.field("message", std::string_view(message.text));
         fieldUnlessEmpty(json, "description", text("description"));
         json.key("details");
-        writeMap(json, details);
+        json.objectOf(details);
         json.field("source", std::string_view(text("source")));
         writeResponders(rendering, json);
         fieldUnlessEmpty(json, "tags", commaPieces(text("tags")));

@@ -44,7 +44,7 @@ private:
         if (const auto thread = settings().integer("message_thread_id"); thread != 0)
             message["message_thread_id"] = std::to_string(thread);
         json::Writer json;
-        writeMap(json, message);
+        json.objectOf(message);
         attempt.toSend.push_back({.url = settings().text("api_url") + "/bot" + trimSpace(*token) + "/sendMessage",
             .body = encoded(std::move(json)),
             .agent = "Go-http-client/1.1"});

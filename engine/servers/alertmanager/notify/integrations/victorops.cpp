@@ -31,7 +31,7 @@ private:
         if (rendering.error()) // the original tries these again
             return refuse("templating error: " + rendering.error()->message, true);
         json::Writer json;
-        writeMap(json, event);
+        json.objectOf(event);
         attempt.toSend.push_back(
             {.url = urlWith(settings().text("api_url"), escapePath(path)), .body = encoded(std::move(json))});
         return std::nullopt;

@@ -11,7 +11,7 @@ namespace halab::alertmanager::mail {
 
 namespace {
 
-tl::unexpected<Error> refuse(const std::string& what) { return fail(ErrorKind::InvalidInput, "mail: " + what); }
+std::unexpected<Error> refuse(const std::string& what) { return fail(ErrorKind::InvalidInput, "mail: " + what); }
 
 bool isVisible(std::uint32_t rune) { return (rune > ' ' && rune <= '~') || rune >= 0x80; }
 

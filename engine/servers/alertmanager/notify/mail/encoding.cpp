@@ -1,5 +1,7 @@
 #include "alertmanager/notify/mail/encoding.h"
 
+#include "base/ascii.h"
+#include "base/hash.h"
 #include "base/utf8.h"
 
 #include <algorithm>
@@ -8,15 +10,7 @@ namespace halab::alertmanager::mail {
 
 namespace {
 
-constexpr char hexDigits[] = "0123456789ABCDEF";
-
-void appendEscaped(std::string& out, char c)
-{
-    const auto byte = static_cast<unsigned char>(c);
-    out += '=';
-    out += hexDigits[byte >> 4];
-    out += hexDigits[byte & 15];
-}
+void appendEscaped(std::string& out, char c) { out += '=' + upperAscii(toHex({&c, 1})); }
 
 bool isBlank(char c) { return c == ' ' || c == '\t'; }
 bool isPrintable(char c) { return c >= ' ' && c <= '~'; }

@@ -75,11 +75,11 @@ void Client::deliver()
     m_soon.stop();
     const auto answered = std::exchange(m_answered, nullptr);
     if (!reply)
-        answered(tl::unexpected(std::move(reply.error())));
+        answered(std::unexpected(std::move(reply.error())));
     else if (*reply)
         answered(demand(std::move(**reply), m_expected));
     else
-        answered(tl::unexpected(*m_closed));
+        answered(std::unexpected(*m_closed));
     // Nothing may follow: the call may have destroyed this client.
 }
 
@@ -190,8 +190,8 @@ void Client::startTls(std::shared_ptr<const tls::ClientContext> context, Duratio
         m_handshake = tls::connect(m_clock, std::move(m_stream), context, m_server.name, limit,
             [this, done](Result<std::unique_ptr<Stream>> stream) {
                 if (!stream) {
-                    m_hello = tl::unexpected(stream.error()); // nobody is there to talk to
-                    return done(tl::unexpected(std::move(stream.error())));
+                    m_hello = std::unexpected(stream.error()); // nobody is there to talk to
+                    return done(std::unexpected(std::move(stream.error())));
                 }
                 m_stream = std::move(*stream);
                 m_server.isTls = true;
@@ -207,7 +207,7 @@ void Client::authenticate(std::unique_ptr<Auth> auth, Done done)
     m_authDone = std::move(done);
     const auto start = m_auth->start(m_server);
     if (!start)
-        return quit([this, error = start.error()](const Status&) { endAuth(tl::unexpected(error)); });
+        return quit([this, error = start.error()](const Status&) { endAuth(std::unexpected(error)); });
     command(client_detail::withoutBlanksAtEnd("AUTH " + start->mechanism + " " + base64Encode(start->response)), 0,
         [this](Result<Reply> reply) { continueAuth(std::move(reply)); });
 }
@@ -215,7 +215,7 @@ void Client::authenticate(std::unique_ptr<Auth> auth, Done done)
 void Client::continueAuth(Result<Reply> reply)
 {
     if (!reply)
-        return endAuth(tl::unexpected(std::move(reply.error())));
+        return endAuth(std::unexpected(std::move(reply.error())));
     const bool more = reply->code == 334;
     if (!more && reply->code != 235)
         return abortAuth({ErrorKind::Network, std::to_string(reply->code) + " " + reply->message, {}});
@@ -233,7 +233,7 @@ void Client::continueAuth(Result<Reply> reply)
 void Client::abortAuth(Error error)
 {
     command("*", 501, [this, error = std::move(error)](const Result<Reply>&) {
-        quit([this, error](const Status&) { endAuth(tl::unexpected(error)); });
+        quit([this, error](const Status&) { endAuth(std::unexpected(error)); });
     });
 }
 
@@ -273,7 +273,7 @@ void Client::quit(Done done)
     if (!m_stream) { // lost in a handshake
         m_soon = m_clock.after({}, [this, done = std::move(done)] {
             const auto lost = m_closed.value_or(Error{ErrorKind::Network, "EOF", {}});
-            done(tl::unexpected(lost));
+            done(std::unexpected(lost));
         });
         return;
     }

@@ -79,7 +79,7 @@ StageOutcome endFailed(std::string_view reason, std::string text, Error error, c
     auto outcome = endSkipped(reason, std::move(text), alerts);
     outcome.end->outcome = Decision::Outcome::Failed;
     outcome.end->error = error.message;
-    outcome.status = tl::unexpected(std::move(error));
+    outcome.status = std::unexpected(std::move(error));
     return outcome;
 }
 

@@ -13,7 +13,7 @@ namespace {
 
 constexpr char serviceAccountDirectory[] = "/var/run/secrets/kubernetes.io/serviceaccount/";
 
-tl::unexpected<Error> accessError(std::string text) { return fail(ErrorKind::InvalidInput, std::move(text)); }
+std::unexpected<Error> accessError(std::string text) { return fail(ErrorKind::InvalidInput, std::move(text)); }
 
 std::string environmentValue(const std::map<std::string, std::string>& environment, const char* name)
 {
@@ -31,7 +31,7 @@ Result<ApiServerAccess> inClusterAccess(
                            "KUBERNETES_SERVICE_PORT must be defined");
     const std::string folder = serviceAccountDirectory;
     if (const auto token = disk.read(folder + "token"); !token)
-        return tl::unexpected(token.error());
+        return std::unexpected(token.error());
     const bool isV6 = host.find(':') != std::string::npos;
     auto server = parseUrl("https://" + (isV6 ? "[" + host + "]" : host) + ":" + port);
     HALAB_TRY(server);

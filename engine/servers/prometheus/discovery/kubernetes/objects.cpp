@@ -1,7 +1,5 @@
 #include "prometheus/discovery/kubernetes/objects.h"
 
-#include "base/ranges.h"
-
 #include <algorithm>
 #include <array>
 #include <string_view>
@@ -40,8 +38,9 @@ json::Value stripUnusedFields(const json::Value& value)
         json::Value::Object out;
         out.reserve(members->size());
         for (const auto& [name, member] : *members)
-            if (!containsValue(unusedFields, name))
-                out.emplace_back(name, containsValue(userKeyedFields, name) ? member : stripUnusedFields(member));
+            if (!std::ranges::contains(unusedFields, name))
+                out.emplace_back(
+                    name, std::ranges::contains(userKeyedFields, name) ? member : stripUnusedFields(member));
         return json::Value(std::move(out));
     }
     return value;

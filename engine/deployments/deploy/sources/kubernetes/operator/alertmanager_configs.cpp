@@ -1,4 +1,4 @@
-#include "deploy/sources/kubernetes/alertmanager_configs.h"
+#include "deploy/sources/kubernetes/operator/alertmanager_configs.h"
 
 #include "base/ascii.h"
 #include "base/edit/yaml_nodes.h"

@@ -1,4 +1,4 @@
-#include "deploy/sources/kubernetes/monitor_targets.h"
+#include "deploy/sources/kubernetes/operator/monitor_targets.h"
 
 #include "base/i18n.h"
 #include "base/text.h"

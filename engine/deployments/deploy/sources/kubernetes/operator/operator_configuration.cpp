@@ -4,14 +4,13 @@
 #include "alertmanager/config/schema.h"
 #include "base/edit/yaml_nodes.h"
 #include "base/i18n.h"
-#include "base/ranges.h"
 #include "base/text.h"
 #include "base/yaml_writer.h"
 #include "deploy/fields/tables.h"
-#include "deploy/sources/kubernetes/alertmanager_configs.h"
 #include "deploy/sources/kubernetes/charts.h"
-#include "deploy/sources/kubernetes/operator.h"
-#include "deploy/sources/kubernetes/operator_keys.h"
+#include "deploy/sources/kubernetes/operator/alertmanager_configs.h"
+#include "deploy/sources/kubernetes/operator/operator.h"
+#include "deploy/sources/kubernetes/operator/operator_keys.h"
 #include "promql/ast.h"
 #include "promql/functions.h"
 #include "settings/yaml_values.h"
@@ -337,7 +336,7 @@ bool mayHaveNamespace(const promql::Expr& expression)
         return true;
     const auto* aggregate = expression.as<promql::Aggregate>();
     if (aggregate != nullptr && aggregate->parameter == nullptr && // topk and others keep or add labels
-        containsValue(aggregate->grouping, std::string("namespace")) == aggregate->without)
+        std::ranges::contains(aggregate->grouping, std::string("namespace")) == aggregate->without)
         return false;
     const auto children = promql::childrenOf(expression);
     return std::ranges::any_of(children, [](const promql::ExprPtr* child) { return mayHaveNamespace(**child); });

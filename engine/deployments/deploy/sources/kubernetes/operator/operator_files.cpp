@@ -2,7 +2,7 @@
 // for running it elsewhere. Rules retain their original formatting.
 
 #include "base/yaml_writer.h"
-#include "deploy/sources/kubernetes/operator.h"
+#include "deploy/sources/kubernetes/operator/operator.h"
 #include "deploy/yaml_block.h"
 #include "deploy/yaml_editor.h"
 #include "settings/yaml_values.h"

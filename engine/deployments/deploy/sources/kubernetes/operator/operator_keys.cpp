@@ -1,6 +1,5 @@
-#include "deploy/sources/kubernetes/operator_keys.h"
+#include "deploy/sources/kubernetes/operator/operator_keys.h"
 
-#include "base/ranges.h"
 #include "base/text.h"
 
 #include <algorithm>
@@ -140,8 +139,8 @@ const yaml::Node* findRefusedKey(const yaml::Node& node, std::string_view sectio
 bool isRefusedByOperator(std::string_view section, const std::string& key, OperatorRelease release)
 {
     const OperatorSection* known = findOperatorSection(section);
-    return known != nullptr && !containsValue(splitAt(known->keys, ' '), key) &&
-        (release == OperatorRelease::Oldest || !containsValue(splitAt(known->laterKeys, ' '), key));
+    return known != nullptr && !std::ranges::contains(splitAt(known->keys, ' '), key) &&
+        (release == OperatorRelease::Oldest || !std::ranges::contains(splitAt(known->laterKeys, ' '), key));
 }
 
 const yaml::Node* findKeyRefusedByOperator(const yaml::Node& configuration, OperatorRelease release)

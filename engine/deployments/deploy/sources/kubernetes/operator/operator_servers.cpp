@@ -7,7 +7,7 @@
 #include "deploy/sources/kubernetes/charts.h"
 #include "deploy/sources/kubernetes/container.h"
 #include "deploy/sources/kubernetes/model.h"
-#include "deploy/sources/kubernetes/operator.h"
+#include "deploy/sources/kubernetes/operator/operator.h"
 #include "deploy/sources/kubernetes/probes.h"
 #include "deploy/sources/kubernetes/volumes.h"
 #include "deploy/sources/programs.h"

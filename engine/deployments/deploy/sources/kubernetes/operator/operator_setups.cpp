@@ -6,8 +6,8 @@
 #include "base/i18n.h"
 #include "base/text.h"
 #include "deploy/fields/tables.h"
-#include "deploy/sources/kubernetes/monitor_targets.h"
-#include "deploy/sources/kubernetes/operator.h"
+#include "deploy/sources/kubernetes/operator/monitor_targets.h"
+#include "deploy/sources/kubernetes/operator/operator.h"
 #include "settings/yaml_values.h"
 
 #include <algorithm>
