@@ -37,6 +37,11 @@ class DesignDraftsTest : public QObject {
     {
         return test::waitFor([] { return !draftFiles().isEmpty(); });
     }
+    static bool isInDraft(const QByteArray& text)
+    {
+        QFile file(draftFiles().value(0).filePath());
+        return !draftFiles().isEmpty() && file.open(QFile::ReadOnly) && file.readAll().contains(text);
+    }
     static void confirm() { QApplication::activeModalWidget()->findChild<QPushButton*>("yes")->click(); }
     static Result<lab::Exercise> loadSaved()
     {
@@ -109,7 +114,8 @@ private Q_SLOTS:
             QVERIFY(first.open() && first.save(dataPath("saved")));
             first.editor.replaceText(first.editor.text() + "half: [typed");
             first.tools.editing().request({.verb = lab::DesignEdit::addNode, .name = "receiver"});
-            QVERIFY(waitForDraft());
+            // The typing alone also causes a draft, which may be written before the engine has added the node.
+            QVERIFY(test::waitFor([] { return isInDraft("webhook-2:") && isInDraft("half: [typed"); }));
             QCOMPARE(int(draftFiles().first().permissions() & (QFile::ReadGroup | QFile::ReadOther)), 0);
             QVERIFY(DraftFile::findAbandoned(DraftFile::Kind::Cluster).empty()); // its window is still open
         }
