@@ -3,6 +3,7 @@
 #include "base/spelling.h"
 #include "lint/files/typos.h"
 #include "prometheus/rules/heartbeat.h"
+#include "settings/alert_labels.h"
 #include "settings/metric_sources.h"
 #include "settings/yaml_values.h"
 
@@ -12,21 +13,7 @@ namespace halab::lint {
 
 namespace {
 
-constexpr char unknownLabelValue[] = "\x01";
-
-void applyAlertRelabelling(PredictedAlert& alert, const prometheus::RelabelConfigs& rules)
-{
-    using enum prometheus::RelabelAction;
-    const auto isKnown = [&](const std::string& name) { return alert.isKnown(name); };
-    for (const prometheus::RelabelConfig& rule : rules) {
-        if (rule.action == KeepEqual || rule.action == DropEqual)
-            continue;
-        if (std::ranges::all_of(rule.sourceLabels, isKnown))
-            alert.isDropped = alert.isDropped || !prometheus::relabel(alert.labels, {rule});
-        else if (!rule.targetLabel.empty())
-            alert.labels.set(rule.targetLabel, unknownLabelValue);
-    }
-}
+using deploy::unknownLabelValue;
 
 /// Predicts the labels that the results of one server's rules have.
 class SeriesPredictor {
@@ -87,18 +74,15 @@ private:
 model::Labels combineAlertLabels(
     const deploy::PrometheusSetup& setup, const deploy::AlertRule& rule, const model::Labels& series)
 {
-    model::Labels out;
-    const auto set = [&](std::string_view name, std::string_view value) {
-        out.set(name, deploy::isTemplate(value) || value.find('$') != std::string::npos ? unknownLabelValue : value);
+    const auto knownPart = [](const std::string& value) {
+        return deploy::isTemplate(value) || value.contains('$') ? std::string(unknownLabelValue) : value;
     };
+    deploy::AlertLabelSources sources{.alertName = knownPart(rule.name.value), .series = series};
     for (const auto& [name, label] : setup.externalLabels)
-        set(name, label.value);
-    for (const auto& [name, value] : series)
-        set(name, value);
+        sources.externalLabels.set(name, knownPart(label.value));
     for (const auto& [name, value] : rule.labels)
-        set(name, value);
-    set("alertname", rule.name.value);
-    return out;
+        sources.ruleLabels.emplace_back(name, knownPart(value));
+    return deploy::makeAlertLabels(sources);
 }
 
 } // namespace
@@ -125,8 +109,12 @@ std::vector<PredictedAlert> predictAlerts(const DeploymentView& view, const depl
     const deploy::PrometheusSetup& setup = *prometheus.prometheus;
     auto relabelling = setup.alertRelabelling;
     relabelling.insert(relabelling.end(), entry.alertRelabelling.begin(), entry.alertRelabelling.end());
-    for (const auto& rule : relabelling)
+    for (const auto& rule : relabelling) {
         names.insert(rule.sourceLabels.begin(), rule.sourceLabels.end());
+        if (rule.action == halab::prometheus::RelabelAction::KeepEqual ||
+            rule.action == halab::prometheus::RelabelAction::DropEqual)
+            names.insert(rule.targetLabel);
+    }
     const SeriesPredictor predictor(view, prometheus, names);
     std::vector<PredictedAlert> out;
     for (const deploy::AlertRule& rule : setup.alerts) {
@@ -139,7 +127,7 @@ std::vector<PredictedAlert> predictAlerts(const DeploymentView& view, const depl
                 .labels = combineAlertLabels(setup, rule, series),
                 .isHeartbeat = isHeartbeat};
             if (setup.isAlertRelabellingKnown && entry.isAlertRelabellingKnown)
-                applyAlertRelabelling(alert, relabelling);
+                alert.isDropped = !deploy::relabelAlert(alert.labels, relabelling);
             else
                 for (const std::string& name : names)
                     alert.labels.set(name, unknownLabelValue);

@@ -95,7 +95,7 @@ std::vector<Sources> groupSourcesByInstance(const Sources& rule, bool isRecorded
 {
     std::map<std::string_view, Sources> found;
     for (const AlertSource& source : rule) {
-        const deploy::AlertCondition condition(source.rule->expr);
+        const deploy::AlertCondition& condition = *source.condition;
         std::vector<const ServerInventory::Target*> targets;
         for (const ServerInventory::Target& target : source.server->targets)
             if (target.isRepresentative)
@@ -127,11 +127,28 @@ struct RuleTargets {
     bool isSelfMonitoring = false; ///< The rule monitors Prometheus or Alertmanager.
 };
 
-/// Selects the scrape targets with which the drill tests an alerting rule. If no target likely has its metric, the rule
+/// Returns a copy of `rule` for each operand of its outermost `or`, with that operand as the condition.
+std::vector<Sources> splitIntoConditions(const Sources& rule)
+{
+    std::vector<Sources> out;
+    for (const AlertSource& source : rule) {
+        auto conditions = deploy::AlertCondition::alternativesOf(promql::parseOfAnyRelease(source.rule->expr).get());
+        // An operand such as vector(0) only supplies a default value.
+        std::erase_if(conditions, [&](const deploy::AlertCondition& condition) {
+            return &condition != conditions.data() && !condition.selectsSeries();
+        });
+        out.resize(std::max(out.size(), conditions.size()));
+        for (std::size_t i = 0; i < conditions.size(); ++i)
+            out[i].emplace_back(source).condition = std::make_shared<deploy::AlertCondition>(std::move(conditions[i]));
+    }
+    return out;
+}
+
+/// Selects the scrape targets with which the drill tests a condition. If no target likely has its metric, the rule
 /// is tested without a target, because a wrong guess could produce a false finding.
 RuleTargets findRuleTargets(Sources rule, const ServerInventory& servers)
 {
-    const deploy::AlertCondition condition(rule.front().rule->expr);
+    const deploy::AlertCondition condition = *rule.front().condition;
     const std::string& metric = condition.metric();
     const auto isRecording = [&](const ServerInventory::Prometheus& server) {
         return !metric.empty() && hasRecordingRule(server, metric);
@@ -155,8 +172,9 @@ RuleTargets findRuleTargets(Sources rule, const ServerInventory& servers)
 
 /// Computes an alert's labels as Prometheus would. Sets `source.series` to the labels that the rule's expression
 /// returns, and `source.sentLabels` to the labels sent to the Alertmanagers.
-void computeSentLabels(AlertSource& source, const deploy::AlertCondition& condition, const model::Labels& extraLabels)
+void computeSentLabels(AlertSource& source, const model::Labels& extraLabels)
 {
+    const deploy::AlertCondition& condition = *source.condition;
     const prometheus::Config& config = source.server->config;
     source.series = condition.retainedLabels(
         condition.seriesOf(source.target ? source.target->labels : model::Labels(), extraLabels));
@@ -167,10 +185,10 @@ void computeSentLabels(AlertSource& source, const deploy::AlertCondition& condit
         .release = source.server->release});
     labels.set(testLabel, "test");
     labels.set(alertIndexLabel, "0");
-    if (!prometheus::relabel(labels, config.alertRelabelConfigs))
+    if (!deploy::relabelAlert(labels, config.alertRelabelConfigs))
         return;
     for (const prometheus::AlertmanagerConfig& entry : config.alertmanagers)
-        if (model::Labels relabelled = labels; prometheus::relabel(relabelled, entry.alertRelabelConfigs))
+        if (model::Labels relabelled = labels; deploy::relabelAlert(relabelled, entry.alertRelabelConfigs))
             source.sentLabels.push_back(std::move(relabelled));
 }
 
@@ -201,7 +219,7 @@ std::string resolveAlertPath(AlertPath& path, const ServerInventory& servers)
     std::string out;
     const AlertSource& first = path.sources.front();
     for (AlertSource& source : path.sources) {
-        computeSentLabels(source, deploy::AlertCondition(source.rule->expr), path.assumedLabels);
+        computeSentLabels(source, path.assumedLabels);
         const Duration relativeDelay = source.detectionDelayMax() + source.rule->holdDuration -
             first.detectionDelayMax() - first.rule->holdDuration;
         out += "\n" + source.server->name + " " + std::to_string(relativeDelay.count());
@@ -327,11 +345,13 @@ AlertPaths findAlertPaths(const ServerInventory& servers)
             appendUnique(out.heartbeats, first.alert);
             continue;
         }
-        if (!deploy::AlertCondition(first.expr).selectsSeries()) // such as a reminder at a fixed hour
-            continue;
-        RuleTargets targets = findRuleTargets(rule, servers);
-        std::ranges::move(
-            targets.instances, std::back_inserter(targets.isSelfMonitoring ? serverInstances : serviceInstances));
+        for (const Sources& sources : splitIntoConditions(rule)) {
+            if (!sources.front().condition->selectsSeries()) // such as a reminder at a fixed hour
+                continue;
+            RuleTargets targets = findRuleTargets(sources, servers);
+            std::ranges::move(
+                targets.instances, std::back_inserter(targets.isSelfMonitoring ? serverInstances : serviceInstances));
+        }
     }
     const auto hasNoReceiver = [](const AlertPath& path) { return path.routes.empty(); };
     const auto labelSets = routeOnlyLabelSets(servers);
@@ -358,10 +378,17 @@ std::vector<AlertPath> findRulePaths(const ServerInventory& servers)
     const auto labelSets = routeOnlyLabelSets(servers);
     const auto rules = collectAlertingRules(servers);
     for (const Sources& rule : rules) {
-        const prometheus::RuleConfig& first = *rule.front().rule;
         const bool isHeartbeat = isHeartbeatRule(rule);
-        const bool hasSeries = deploy::AlertCondition(first.expr).selectsSeries();
-        const auto instances = hasSeries ? findRuleTargets(rule, servers).instances : std::vector<Sources>(1, rule);
+        bool hasSeries = false;
+        std::vector<Sources> instances;
+        for (const Sources& sources : splitIntoConditions(rule)) {
+            if (sources.front().condition->selectsSeries()) {
+                hasSeries = true;
+                std::ranges::move(findRuleTargets(sources, servers).instances, std::back_inserter(instances));
+            } else {
+                instances.push_back(sources);
+            }
+        }
         std::set<std::string> receivers;
         for (AlertPath& path :
             findDistinctPaths(instances, servers, labelSets, hasSeries ? combinationsMax / rules.size() : 0)) {

@@ -4,7 +4,9 @@
 // relabelling, and which routes and inhibit rules match. One rule represents each path.
 
 #include "drill/servers.h"
+#include "settings/alert_condition.h"
 
+#include <memory>
 #include <optional>
 #include <string>
 #include <vector>
@@ -17,6 +19,8 @@ struct AlertSource {
     const ServerInventory::Prometheus* server = nullptr;
     const prometheus::RuleGroupConfig* group = nullptr;
     const prometheus::RuleConfig* rule = nullptr;
+    /// The operand of the rule's outermost `or` that fires, or else its whole expression.
+    std::shared_ptr<const deploy::AlertCondition> condition = {};
     /// The scrape target that the alert is about, or nullptr if no server has a target for the rule.
     const ServerInventory::Target* target = nullptr;
     model::Labels series = {}; ///< The labels of the series that the alerting rule's PromQL expression returns.

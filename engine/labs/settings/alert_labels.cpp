@@ -2,6 +2,8 @@
 
 #include "prometheus/template/expander.h"
 
+#include <algorithm>
+
 namespace halab::deploy {
 
 model::Labels makeAlertLabels(const AlertLabelSources& sources)
@@ -22,17 +24,20 @@ model::Labels makeAlertLabels(const AlertLabelSources& sources)
     return out;
 }
 
-std::vector<model::Labels> relabelAlert(model::Labels alert, const PrometheusSetup& setup)
+bool relabelAlert(model::Labels& alert, const prometheus::RelabelConfigs& rules)
 {
-    std::vector<model::Labels> out;
-    if (!prometheus::relabel(alert, setup.alertRelabelling))
-        return out;
-    if (setup.alertmanagers.empty())
-        out.push_back(alert);
-    for (const AlertmanagerTargets& entry : setup.alertmanagers)
-        if (model::Labels relabelled = alert; prometheus::relabel(relabelled, entry.alertRelabelling))
-            out.push_back(std::move(relabelled));
-    return out;
+    using enum prometheus::RelabelAction;
+    const auto isUnknown = [&](const std::string& name) { return alert.get(name) == unknownLabelValue; };
+    for (const prometheus::RelabelConfig& rule : rules) {
+        const bool readsTarget = rule.action == KeepEqual || rule.action == DropEqual;
+        if (std::ranges::none_of(rule.sourceLabels, isUnknown) && !(readsTarget && isUnknown(rule.targetLabel))) {
+            if (!prometheus::relabel(alert, {rule}))
+                return false;
+        } else if (!readsTarget && !rule.targetLabel.empty()) {
+            alert.set(rule.targetLabel, unknownLabelValue);
+        }
+    }
+    return true;
 }
 
 } // namespace halab::deploy

@@ -2,6 +2,7 @@
 // idle targets must change no finding.
 
 #include "convert/design_routing.h"
+#include "drill/run_simulator.h"
 #include "drill/servers.h"
 #include "support/random_designs.h"
 #include "support/registry.h"
@@ -55,6 +56,31 @@ void addFleet(lab::ClusterDesign& design, int count)
         design, lab::PartKind::Targets, {{"name", "fleet"}, {"addresses", numberedAddresses("fleet", count, "9100")}});
 }
 
+/// Runs the design with its own rules. Each mock of a node exporter reports a host in trouble, and is later killed.
+ReceiversByRule fireRulesFromMocks(const lab::ClusterDesign& design)
+{
+    using std::chrono::minutes;
+    drill::Scenario scenario{.cluster = inputOf(design).ownCluster()};
+    drill::DrillRun run{.failures = {}, .failureStart = minutes{20}, .failureEnd = minutes{25}, .end = minutes{25}};
+    for (lab::NodeSpec& node : scenario.cluster.nodes) {
+        if (node.kind != lab::NodeKind::Target)
+            continue;
+        run.failures.push_back({.names = {node.name}});
+        // The mock appends the value 1 to the flag, so the flag ends with a series that may have it.
+        if (std::ranges::any_of(node.names, [](const std::string& name) { return name.contains(":9100"); }))
+            node.arguments.emplace_back("--series=node_load5 9\nnode_filesystem_avail_bytes -1\n"
+                                        "node_memory_MemAvailable_bytes 0\nnode_memory_MemTotal_bytes 1\n"
+                                        "node_filesystem_size_bytes");
+    }
+    drill::RunSimulator simulator(scenario);
+    simulator.runUntil(run, run.end);
+    ReceiversByRule out;
+    for (const drill::DrillNotification& sent : simulator.result().notifications)
+        for (const std::string& rule : sent.receiverNode.empty() ? std::vector<std::string>() : sent.firingNames)
+            out[rule].insert(sent.receiver);
+    return out;
+}
+
 } // namespace drill_targets_test
 
 class DrillTargetsTest : public QObject {
@@ -97,6 +123,42 @@ private Q_SLOTS:
                 (rule.name + ": " + joined(drilled[rule.name]) + ", table: " + joined(expected) + "\n" + built.log())
                     .c_str());
         }
+    }
+
+    static void realAlertsRingTheReceiversOfTheTable_data() { receiversAreThoseOfTheTable_data(); }
+    static void realAlertsRingTheReceiversOfTheTable()
+    {
+        using namespace drill_targets_test;
+        QFETCH(const unsigned, seed);
+        const RandomDesign built(seed);
+        ReceiversByRule rung = fireRulesFromMocks(built.design());
+        const exports::AlertRouting table = convert::evaluateRouting(built.design());
+        QVERIFY(!rung["InstanceDown"].empty());
+        for (const exports::RoutedRule& rule : table.rules) {
+            std::set<std::string> expected;
+            for (const exports::RoutedAlert& alert : rule.alerts)
+                if (table.jobOf(alert) != "prometheus") // The servers stay up.
+                    expected.merge(table.receiversOf(alert));
+            QVERIFY2(rule.isAdded || rung[rule.name] == expected,
+                (rule.name + ": " + joined(rung[rule.name]) + ", table: " + joined(expected) + "\n" + built.log())
+                    .c_str());
+        }
+    }
+
+    static void followsEachOperandOfOr()
+    {
+        using namespace drill_targets_test;
+        lab::ClusterDesign design = RandomDesign(0).design();
+        addToDesign(design, lab::PartKind::Targets,
+            {{"name", "ledger"}, {"addresses", "ledger.example.org:9187"}, {"labels", R"(desk="books")"}});
+        addToDesign(design, lab::PartKind::Rule, {{"name", "Busy"}, {"expression", "node_load1 > 9 or pg_up == 0"}});
+        addToDesign(design, lab::PartKind::Receiver,
+            {{"name", "books"}, {"service", "pagerduty"}, {"routing", "as-well"}, {"matchers", R"(desk="books")"}});
+        const auto deliveries = runDrill(design, {.simultaneousFailures = 0}).report.deliveries;
+        QVERIFY(std::ranges::any_of(deliveries, [](const drill::DeliveryRow& row) {
+            return std::ranges::contains(row.rules, "Busy") &&
+                std::ranges::contains(row.outcomes, "books", &drill::DeliveryOutcome::receiver);
+        }));
     }
 
     static void heartbeatKeepsItsTargets()

@@ -71,13 +71,19 @@ AlertSender makeAlertSender(
 void addSentAlerts(
     const AlertSender& sender, const RuleText& rule, const model::Labels& series, std::set<model::Labels>& out)
 {
-    const auto sent = deploy::relabelAlert(deploy::makeAlertLabels({.alertName = rule.name,
-                                               .ruleLabels = {rule.labels.begin(), rule.labels.end()},
-                                               .series = series,
-                                               .externalLabels = sender.externalLabels,
-                                               .release = sender.release}),
-        *sender.server->prometheus);
-    out.insert(sent.begin(), sent.end());
+    const deploy::PrometheusSetup& setup = *sender.server->prometheus;
+    model::Labels alert = deploy::makeAlertLabels({.alertName = rule.name,
+        .ruleLabels = {rule.labels.begin(), rule.labels.end()},
+        .series = series,
+        .externalLabels = sender.externalLabels,
+        .release = sender.release});
+    if (!deploy::relabelAlert(alert, setup.alertRelabelling))
+        return;
+    if (setup.alertmanagers.empty()) // as a plain entry would send it
+        out.insert(alert);
+    for (const deploy::AlertmanagerTargets& entry : setup.alertmanagers)
+        if (model::Labels relabelled = alert; deploy::relabelAlert(relabelled, entry.alertRelabelling))
+            out.insert(std::move(relabelled));
 }
 
 void collectRouteExamples(
