@@ -42,7 +42,8 @@ template <class Visitor> void forEachAbsenceSelector(const deploy::Deployment& d
                 continue;
             const auto has = [&](std::string_view word) { return text.find(word) != std::string::npos; };
             const bool mayMissAny = has("absent_over_time") || has("unless") || has("vector(");
-            for (const auto* selector : mayMissAny ? lint::allSelectors(*parsed) : lint::findAbsenceSelectors(*parsed))
+            for (const auto* selector :
+                mayMissAny ? promql::allSelectors(*parsed) : lint::findAbsenceSelectors(*parsed))
                 visit(alert, *selector);
         }
     }

@@ -38,19 +38,6 @@ void collectInstantSelectors(const Expr& expr, std::vector<const VectorSelector*
         collectInstantSelectors(**child, out);
 }
 
-void collectAllSelectors(const Expr& expr, std::vector<const VectorSelector*>& out)
-{
-    if (const auto* selector = expr.as<VectorSelector>())
-        out.push_back(selector);
-    else if (const auto* range = expr.as<promql::MatrixSelector>())
-        collectAllSelectors(*range->selector, out);
-    else if (const auto* subquery = expr.as<promql::Subquery>())
-        collectAllSelectors(*subquery->expr, out);
-    else
-        for (const promql::ExprPtr* child : promql::childrenOf(expr))
-            collectAllSelectors(**child, out);
-}
-
 /// Finds the places where `expr` tests for missing series, with absent() or a comparison such as count(…) < 2. Appends
 /// the selectors inside these tests to `out`.
 void collectAbsenceSelectors(const Expr& expr, std::vector<const VectorSelector*>& out)
@@ -59,10 +46,11 @@ void collectAbsenceSelectors(const Expr& expr, std::vector<const VectorSelector*
     const bool matchesLowValues = binary != nullptr && promql::isComparison(binary->op) &&
         binary->op != Token::Greater && binary->op != Token::GreaterEqual;
     const auto* aggregate = matchesLowValues ? promql::unwrapParens(*binary->left).as<promql::Aggregate>() : nullptr;
-    if (isCallOf(expr, "absent"))
-        return collectAllSelectors(expr, out);
-    if (aggregate != nullptr && aggregate->op == Token::Count)
-        return collectAllSelectors(*aggregate->expr, out);
+    const bool isCount = aggregate != nullptr && aggregate->op == Token::Count;
+    if (isCount || isCallOf(expr, "absent")) {
+        std::ranges::copy(allSelectors(isCount ? *aggregate->expr : expr), std::back_inserter(out));
+        return;
+    }
     for (const promql::ExprPtr* child : promql::childrenOf(expr))
         collectAbsenceSelectors(**child, out);
 }
@@ -163,13 +151,6 @@ std::vector<const promql::VectorSelector*> instantSelectors(const promql::Expr& 
 {
     std::vector<const promql::VectorSelector*> out;
     collectInstantSelectors(expr, out);
-    return out;
-}
-
-std::vector<const promql::VectorSelector*> allSelectors(const promql::Expr& expr)
-{
-    std::vector<const promql::VectorSelector*> out;
-    collectAllSelectors(expr, out);
     return out;
 }
 

@@ -16,9 +16,6 @@ const promql::VectorSelector* findTargetDownSelector(const promql::Expr& expr);
 /// selectors for the output of recording rules, and selectors within absent().
 std::vector<const promql::VectorSelector*> instantSelectors(const promql::Expr& expr);
 
-/// Returns all selectors, including range selectors and those within absent().
-std::vector<const promql::VectorSelector*> allSelectors(const promql::Expr& expr);
-
 /// Returns the selectors whose missing series can make the alert fire, as in absent(x) or count(x) < 2.
 std::vector<const promql::VectorSelector*> findAbsenceSelectors(const promql::Expr& expr);
 

@@ -46,7 +46,7 @@ void warnOfRemoteWriteAlerts(PairDraft& draft, const PairMember& member)
     std::set<std::string> names;
     for (const deploy::AlertRule& alert : member->prometheus->alerts)
         if (const auto expr = promql::parseOfAnyRelease(alert.expression.value);
-            expr && std::ranges::any_of(lint::allSelectors(*expr), isMisled))
+            expr && std::ranges::any_of(promql::allSelectors(*expr), isMisled))
             names.insert(alert.name.value);
     if (!names.empty())
         draft.warn(I18n::tr("%1 may fire for good on the second Prometheus, which writes nothing. Exclude it there."),

@@ -126,6 +126,9 @@ struct Expr {
 /// In the order in which they are checked (an aggregation's parameter last); null pointers are left out.
 std::vector<const ExprPtr*> childrenOf(const Expr& expr);
 
+/// Returns all selectors from left to right, including range selectors and those within absent().
+std::vector<const VectorSelector*> allSelectors(const Expr& expr);
+
 /// The type that a node has by its own kind and its children's types.
 ValueType typeOf(const Expr::Node& node);
 

@@ -3,6 +3,7 @@
 #include "promql/parser.h"
 
 #include <algorithm>
+#include <ranges>
 #include <array>
 
 namespace halab::promql {
@@ -185,6 +186,20 @@ std::optional<ParseFault> checkTypes(Expr& root)
         open.pop_back();
     }
     return {};
+}
+
+std::vector<const VectorSelector*> allSelectors(const Expr& expr)
+{
+    std::vector<const VectorSelector*> out;
+    for (std::vector pending{&expr}; !pending.empty();) {
+        const Expr* next = pending.back();
+        pending.pop_back();
+        if (const auto* selector = next->as<VectorSelector>())
+            out.push_back(selector);
+        for (const ExprPtr* child : childrenOf(*next) | std::views::reverse)
+            pending.push_back(child->get());
+    }
+    return out;
 }
 
 std::vector<const ExprPtr*> childrenOf(const Expr& expr)

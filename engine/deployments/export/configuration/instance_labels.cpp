@@ -37,7 +37,7 @@ std::vector<model::Matcher> findInstanceMatchers(const PrometheusConfigEditor& e
         const bool mayHaveMatcher =
             rule.expression.value.find("instance") != std::string::npos && !isAddedAlert(rule.name.value);
         if (const auto expression = mayHaveMatcher ? promql::parseOfAnyRelease(rule.expression.value) : nullptr)
-            for (const promql::VectorSelector* selector : lint::allSelectors(*expression))
+            for (const promql::VectorSelector* selector : promql::allSelectors(*expression))
                 addInstanceMatchers(selector->matchers, out);
     }
     for (const deploy::DeployedServer& server : editor.deployment.servers)

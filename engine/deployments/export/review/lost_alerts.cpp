@@ -163,7 +163,7 @@ private:
         const auto expression = promql::parseOfAnyRelease(rule.expression);
         std::vector<AlertVerdict> parts;
         for (const auto* selector :
-            expression ? lint::allSelectors(*expression) : std::vector<const promql::VectorSelector*>())
+            expression ? promql::allSelectors(*expression) : std::vector<const promql::VectorSelector*>())
             if (!selector->name.starts_with("ALERTS"))
                 parts.push_back(m_input.rulesNamed(selector->name).empty() ? judgeSelector(*selector, m_sources)
                                                                            : judgeRecordedSeries(selector->name));

@@ -54,7 +54,7 @@ bool isJobNamedByRules(const deploy::PrometheusSetup& setup, const std::string& 
 {
     for (const deploy::AlertRule& rule : setup.alerts)
         if (const auto expression = promql::parseOfAnyRelease(rule.expression.value))
-            for (const promql::VectorSelector* selector : lint::allSelectors(*expression))
+            for (const promql::VectorSelector* selector : promql::allSelectors(*expression))
                 for (const model::Matcher& matcher : selector->matchers)
                     if (matcher.name() == "job" && matcher.value().find(job) != std::string::npos)
                         return true;
