@@ -134,7 +134,8 @@ Result<std::string> writeGeneratedCluster(
         machine->host().disk(), clustersFolder() + "/" + lab::labIdFromTitle(title) + "-" + keyHash, cluster);
 }
 
-Result<convert::ClusterFiles> readAsCluster(const std::vector<std::string>& paths, const DeploymentFileOptions& options)
+Result<convert::ClusterFiles> readAsCluster(
+    const std::vector<std::string>& paths, const DeploymentFileOptions& options, convert::StandInNaming naming)
 {
     for (const auto& path : paths)
         if (!isReadablePath(path))
@@ -147,7 +148,7 @@ Result<convert::ClusterFiles> readAsCluster(const std::vector<std::string>& path
     if (!selected)
         selected.error().message += suggestCommandFor(*input, options.command);
     HALAB_TRY(selected);
-    auto cluster = convert::makeClusterFiles(selected->deployment, clusterTitleForPaths(paths));
+    auto cluster = convert::makeClusterFiles(selected->deployment, clusterTitleForPaths(paths), naming);
     HALAB_TRY(cluster);
     cluster->lacksBrokenFile = !input->errors.empty();
     const auto absolute = [](const std::string& path) {
@@ -170,7 +171,7 @@ Result<std::string> openAsCluster(
         return fail(ErrorKind::InvalidInput, "name a file or a folder");
     if (const auto lab = paths.size() == 1 ? findLab(paths.front()) : fail(ErrorKind::NotFound, {}); lab)
         return *lab;
-    auto cluster = readAsCluster(paths, options);
+    auto cluster = readAsCluster(paths, options, convert::StandInNaming::ByReceiver);
     HALAB_TRY(cluster);
     auto folder = writeGeneratedCluster(
         *cluster, clusterTitleForPaths(paths), clusterKeyForPaths(paths) + options.deploymentName);

@@ -13,8 +13,8 @@
 namespace halab::app {
 
 /// Reads the deployment in `paths`, and converts it to the files of a lab. Writes nothing.
-Result<convert::ClusterFiles> readAsCluster(
-    const std::vector<std::string>& paths, const DeploymentFileOptions& options);
+Result<convert::ClusterFiles> readAsCluster(const std::vector<std::string>& paths, const DeploymentFileOptions& options,
+    convert::StandInNaming naming = convert::StandInNaming::ByService);
 
 /// Returns a lab folder for `paths`: the lab itself if they name one, otherwise a folder generated in the user's data
 /// folder. The same paths give the same folder, and the input files are never changed. `notes` receives what was

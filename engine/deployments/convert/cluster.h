@@ -53,11 +53,18 @@ ClusterFiles buildReplayCluster(const NotificationReplaySpec& spec);
 
 ClusterFiles buildEmptyCluster(); ///< Returns a cluster without nodes, to draw in.
 
+/// What the stand-in for a notification service is called.
+enum class StandInNaming {
+    ByService, ///< Such as "webhook-2" or "slack". The IDs of a drill's findings contain these names.
+    ByReceiver, ///< Like its receiver in alertmanager.yml, if it has only one.
+};
+
 /// Converts a deployment into the files of a lab folder. The servers keep their configuration files, and the addresses
 /// in these files resolve to lab nodes. An address that is unreachable in the deployment stays unreachable. Receivers
 /// and scrape targets are replaced by simulated nodes. If our Prometheus or Alertmanager rejects a configuration, the
 /// error names the user's file and line.
-Result<ClusterFiles> makeClusterFiles(const deploy::Deployment& deployment, const std::string& title);
+Result<ClusterFiles> makeClusterFiles(
+    const deploy::Deployment& deployment, const std::string& title, StandInNaming naming = StandInNaming::ByService);
 
 /// Writes `files` below `folder`, creating it if necessary. Other files in it are left alone.
 Status writeCluster(Disk& disk, const std::string& folder, const ClusterFiles& files);

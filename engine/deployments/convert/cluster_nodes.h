@@ -50,9 +50,11 @@ struct ClusterNodes {
 
 /// Converts `deployment` to lab nodes. If HA Lab's Prometheus or Alertmanager rejects the configuration, returns that
 /// error with the user's file and line.
-Result<ClusterNodes> makeClusterNodes(const deploy::Deployment& deployment);
+Result<ClusterNodes> makeClusterNodes(
+    const deploy::Deployment& deployment, StandInNaming naming = StandInNaming::ByService);
 /// Like makeClusterNodes(), but leaves out unknown keys and invalid rules, and says so in the first notes.
-Result<ClusterNodes> makeNodesWithoutRejectedSettings(deploy::Deployment deployment);
+Result<ClusterNodes> makeNodesWithoutRejectedSettings(
+    deploy::Deployment deployment, StandInNaming naming = StandInNaming::ByService);
 
 /// Callback that returns true if an alert is spurious: it fires only because the deployment's real scrape targets do
 /// not exist in the lab.

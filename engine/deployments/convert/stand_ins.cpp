@@ -1,5 +1,6 @@
 #include "convert/stand_ins.h"
 
+#include "base/append_unique.h"
 #include "base/i18n.h"
 #include "base/text.h"
 #include "cluster/design/stand_in_nodes.h"
@@ -41,15 +42,20 @@ std::vector<std::string> distinctServiceHosts(const std::vector<lab::Notificatio
     return hosts;
 }
 
-/// Returns the receivers that send to `host`, as on the card of its stand-in. Adds the node's name if that differs.
-std::string standInTitle(
-    const std::string& node, const std::string& host, const std::vector<lab::NotificationEndpoint>& services)
+std::vector<std::string> receiversOfHost(
+    const std::string& host, const std::vector<lab::NotificationEndpoint>& services)
 {
-    std::vector<std::string> receivers;
+    std::vector<std::string> out;
     for (const lab::NotificationEndpoint& service : services)
         for (const std::string& receiver : service.receivers)
-            if (service.endpoint.host == host && std::ranges::count(receivers, receiver) == 0)
-                receivers.push_back(receiver);
+            if (service.endpoint.host == host)
+                appendUnique(out, receiver);
+    return out;
+}
+
+/// Returns `receivers` as on the card of their stand-in. Adds the node's name if that differs.
+std::string standInTitle(const std::string& node, const std::vector<std::string>& receivers)
+{
     return receivers.empty() || receivers == std::vector{node}
         ? node
         : joinAbbreviated({receivers.begin(), receivers.end()}) + " (" + node + ")";
@@ -57,8 +63,8 @@ std::string standInTitle(
 
 } // namespace
 
-std::vector<lab::NodeSpec> makeReceiverStandIns(
-    const std::vector<lab::NotificationEndpoint>& services, std::set<std::string>& taken, ClusterNotes& notes)
+std::vector<lab::NodeSpec> makeReceiverStandIns(const std::vector<lab::NotificationEndpoint>& services,
+    StandInNaming naming, std::set<std::string>& taken, ClusterNotes& notes)
 {
     constexpr char genericName[] = "webhook";
     const auto hosts = distinctServiceHosts(services);
@@ -71,7 +77,10 @@ std::vector<lab::NodeSpec> makeReceiverStandIns(
         const auto hostIndex = static_cast<std::size_t>(std::ranges::find(hosts, host) - hosts.begin());
         if (std::min(hostIndex, dedicatedCount) == out.size()) {
             const bool isShared = hostIndex == dedicatedCount;
+            const auto receivers = receiversOfHost(host, services);
+            const bool takesReceiverName = naming == StandInNaming::ByReceiver && receivers.size() == 1;
             const auto baseName = isShared         ? std::string("other-services")
+                : takesReceiverName                ? simpleHostNameOr(host, receivers.front())
                 : service.integration == "webhook" ? simpleHostNameOr(host, genericName)
                 : service.isMail()                 ? std::string("mail")
                                                    : service.integration;
@@ -83,7 +92,7 @@ std::vector<lab::NodeSpec> makeReceiverStandIns(
             notes.emplace_back(
                 formatText(I18n::tr("%1 stands in for %2. It accepts everything, and nothing leaves this "
                                     "machine."),
-                    {isShared ? out.back().name : standInTitle(out.back().name, host, services),
+                    {isShared ? out.back().name : standInTitle(out.back().name, receivers),
                         isShared ? joined(sharedHosts) : host}),
                 ClusterNote::Kind::AcceptingStandIn, out.back().name);
         }

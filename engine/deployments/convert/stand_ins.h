@@ -3,7 +3,7 @@
 // Creates the nodes that stand in for what cannot run in a lab: notification services and scrape targets.
 
 #include "cluster/nodes/services.h"
-#include "convert/cluster_note.h"
+#include "convert/cluster.h"
 #include "deploy/deployment.h"
 #include "exercise/exercise.h"
 
@@ -15,8 +15,8 @@
 namespace halab::convert {
 
 /// Creates a receiver node for each host in `services`. If there are too many hosts, the remaining ones share one node.
-std::vector<lab::NodeSpec> makeReceiverStandIns(
-    const std::vector<lab::NotificationEndpoint>& services, std::set<std::string>& taken, ClusterNotes& notes);
+std::vector<lab::NodeSpec> makeReceiverStandIns(const std::vector<lab::NotificationEndpoint>& services,
+    StandInNaming naming, std::set<std::string>& taken, ClusterNotes& notes);
 
 /// Creates a target node for each job. If there are too many jobs, the remaining ones share one node.
 std::vector<lab::NodeSpec> makeTargetStandIns(

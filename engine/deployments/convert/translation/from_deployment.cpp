@@ -137,7 +137,7 @@ lab::NodeSpec* ClusterNodes::nodeFor(const std::string& server)
     return node == nodes.end() ? nullptr : &*node;
 }
 
-Result<ClusterNodes> makeClusterNodes(const deploy::Deployment& deployment)
+Result<ClusterNodes> makeClusterNodes(const deploy::Deployment& deployment, StandInNaming naming)
 {
     auto findings = deployment.isRunning ? std::vector<lint::CheckFinding>()
                                          : lint::checkDeployment(translation::toDeploymentInput(deployment));
@@ -148,8 +148,8 @@ Result<ClusterNodes> makeClusterNodes(const deploy::Deployment& deployment)
     auto withFiles = withOperatorFiles(deployment, notes, guesses);
     if (!deployment.isRunning)
         std::ranges::move(fillPlaceholderValues(withFiles), std::back_inserter(notes));
-    auto cluster =
-        translation::DeploymentTranslator(std::move(withFiles), std::move(findings)).run(notes, std::move(guesses));
+    auto cluster = translation::DeploymentTranslator(std::move(withFiles), std::move(findings), naming)
+                       .run(notes, std::move(guesses));
     const auto secrets = deploy::findSecrets(deployment);
     if (!cluster) {
         cluster.error().message = redact::redactMessage(cluster.error().message, secrets);
@@ -161,7 +161,7 @@ Result<ClusterNodes> makeClusterNodes(const deploy::Deployment& deployment)
     return cluster;
 }
 
-Result<ClusterNodes> makeNodesWithoutRejectedSettings(deploy::Deployment deployment)
+Result<ClusterNodes> makeNodesWithoutRejectedSettings(deploy::Deployment deployment, StandInNaming naming)
 {
     const auto secrets = deploy::findSecrets(deployment);
     std::vector<std::string> caveats;
@@ -172,7 +172,7 @@ Result<ClusterNodes> makeNodesWithoutRejectedSettings(deploy::Deployment deploym
                 {formatFileAndLine(gap.location), redact::redactMessage(gap.text, secrets)}));
     for (const std::string& caveat : caveats)
         notes.emplace_back(redact::redactMessage(caveat, secrets));
-    auto out = makeClusterNodes(deployment);
+    auto out = makeClusterNodes(deployment, naming);
     if (out)
         out->notes.insert(out->notes.begin(), notes.begin(), notes.end());
     return out;
@@ -199,9 +199,10 @@ ClusterFiles toLabFolder(const ClusterNodes& cluster, const std::string& title)
     return {.files = lab::generateLabFiles(head, cluster.nodes), .notes = notes};
 }
 
-Result<ClusterFiles> makeClusterFiles(const deploy::Deployment& deployment, const std::string& title)
+Result<ClusterFiles> makeClusterFiles(
+    const deploy::Deployment& deployment, const std::string& title, StandInNaming naming)
 {
-    auto cluster = makeNodesWithoutRejectedSettings(deployment);
+    auto cluster = makeNodesWithoutRejectedSettings(deployment, naming);
     HALAB_TRY(cluster);
     if (const auto alerts = findAbsenceAlerts(deployment); !alerts.empty())
         silenceSpuriousAlerts(

@@ -50,10 +50,11 @@ inline deploy::DeploymentInput toDeploymentInput(deploy::Deployment deployment)
 /// Holds the state of one translation from a deployment to ClusterNodes.
 class DeploymentTranslator {
 public:
-    DeploymentTranslator(deploy::Deployment deployment, std::vector<lint::CheckFinding> findings)
+    DeploymentTranslator(deploy::Deployment deployment, std::vector<lint::CheckFinding> findings, StandInNaming naming)
         : m_input(toDeploymentInput(std::move(deployment)))
         , m_view(m_input)
         , m_findings(std::move(findings))
+        , m_standInNaming(naming)
     {
     }
 
@@ -140,6 +141,7 @@ private:
     deploy::DeploymentInput m_input;
     lint::DeploymentView m_view;
     std::vector<lint::CheckFinding> m_findings;
+    StandInNaming m_standInNaming;
     std::vector<NodeSpec> m_nodes;
     /// The lab nodes that represent each deployed server, as indices into m_nodes. A server with an unknown replica
     /// count can have several nodes.

@@ -34,7 +34,7 @@ void DeploymentTranslator::addStandIns()
 {
     for (auto& [machine, missing] : m_missing) {
         std::erase_if(missing.targets, [](const auto& job) { return job.second.empty(); });
-        auto nodes = makeReceiverStandIns(missing.services, m_takenNames, m_notes);
+        auto nodes = makeReceiverStandIns(missing.services, m_standInNaming, m_takenNames, m_notes);
         std::ranges::move(makeTargetStandIns(missing.targets, m_takenNames, m_notes), std::back_inserter(nodes));
         for (NodeSpec& node : nodes) {
             node.machine = machine;
