@@ -111,4 +111,16 @@ private:
     std::unique_ptr<app::MainWindow> m_window;
 };
 
+/// Waits until the window has read the files that it was asked to open.
+inline bool waitForOpenedFiles(app::MainWindow& window)
+{
+    return waitFor([&] { return window.findChild<QWidget*>(QStringLiteral("openProgress")) == nullptr; });
+}
+
+inline void openFiles(app::MainWindow& window, const QStringList& paths)
+{
+    window.fileOpener().open(paths);
+    QVERIFY(waitForOpenedFiles(window));
+}
+
 } // namespace halab::test

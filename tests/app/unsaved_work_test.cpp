@@ -101,7 +101,7 @@ private Q_SLOTS:
         Student student(lab.window());
         openCluster(lab, student);
         for (const auto& path : {compose, folder.path() + QStringLiteral("/broken")}) {
-            lab.window().fileOpener().open({path});
+            test::openFiles(lab.window(), {path});
             auto* messageBox = waitForDialog(student);
             QVERIFY2(messageBox, qPrintable(path));
             messageBox->close();
@@ -110,7 +110,7 @@ private Q_SLOTS:
         }
         lab.window().labExport().show();
         QVERIFY(student.waitFor([&] { return !lab.window().isInLab(); }));
-        lab.window().fileOpener().open({compose});
+        test::openFiles(lab.window(), {compose});
         QVERIFY(waitForDialog(student));
         QApplication::activeModalWidget()->close();
         lab.window().goHome();

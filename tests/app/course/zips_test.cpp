@@ -70,10 +70,10 @@ private Q_SLOTS:
         LabWindow lab;
         Student student(lab.window());
         const auto cluster = downloads.write("mine.zip", zipOfFolder(folder.path(), "mine/"));
-        lab.window().fileOpener().open({downloads.write("cut.zip", UserConfigFolder::read(cluster).chopped(30))});
+        test::openFiles(lab.window(), {downloads.write("cut.zip", UserConfigFolder::read(cluster).chopped(30))});
         QVERIFY(lab.window().pages().cluster()->openCard()->errorText().contains("damaged or incomplete"));
         QCOMPARE(dropHintText({cluster}), "Open the files in mine.zip");
-        lab.window().fileOpener().open({cluster});
+        test::openFiles(lab.window(), {cluster});
         QVERIFY(lab.window().isInLab());
         QVERIFY(!lab.window().findChild<QLabel*>("missingFiles")->isVisible());
         QCOMPARE(RecentClusters::openable().front().paths, QStringList{cluster});
@@ -90,7 +90,7 @@ private Q_SLOTS:
 
         for (const auto& [path, text] : convert::buildCluster({}).files)
             saved.write(QString::fromStdString(path), QByteArray::fromStdString(text));
-        lab.window().fileOpener().open({downloads.write("saved.zip", zipOfFolder(saved.path(), "cluster-2/"))});
+        test::openFiles(lab.window(), {downloads.write("saved.zip", zipOfFolder(saved.path(), "cluster-2/"))});
         auto* question = lab.window().findChild<LabConsentDialog*>(); // every external lab needs a confirmation
         QVERIFY(question);
         question->accept();
@@ -159,11 +159,11 @@ private Q_SLOTS:
         const auto compose = folder.writeCompose();
         LabWindow lab;
         const auto* note = lab.window().findChild<QLabel*>("missingFiles");
-        lab.window().fileOpener().open({alone.write("compose.yaml", UserConfigFolder::read(compose))});
+        test::openFiles(lab.window(), {alone.write("compose.yaml", UserConfigFolder::read(compose))});
         QVERIFY(note->isVisible());
         QVERIFY2(note->text().startsWith("2 files are missing: drop the whole folder."), qPrintable(note->text()));
         lab.pictures("cluster-missing-files");
-        lab.window().fileOpener().open({compose}); // the referenced files are next to this copy
+        test::openFiles(lab.window(), {compose}); // the referenced files are next to this copy
         QVERIFY(!note->isVisible());
     }
 

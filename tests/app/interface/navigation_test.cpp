@@ -247,7 +247,7 @@ private Q_SLOTS:
         const test::UserConfigFolder folder;
         BrowserTab tab("");
         tab.simulateUserActivation();
-        tab.window().fileOpener().open({folder.writeCompose()});
+        test::openFiles(tab.window(), {folder.writeCompose()});
         QVERIFY(tab.student().waitFor([&] { return tab.lab().page().snapshot() != nullptr; }));
         const auto findings = tab.lab().page().cluster()->panel()->start().files->findings().size();
         const auto nodes = tab.student().snapshot()->nodes;
@@ -291,7 +291,7 @@ private Q_SLOTS:
         BrowserTab tab("");
         {
             const test::UntrustedLab dropped;
-            tab.window().fileOpener().open({dropped.path()});
+            test::openFiles(tab.window(), {dropped.path()});
             QVERIFY(QApplication::activeModalWidget());
             qobject_cast<QDialog*>(QApplication::activeModalWidget())->accept();
             QVERIFY(waitForFirstStep(tab) && tab.student().getsStepSolved());

@@ -148,7 +148,7 @@ private Q_SLOTS:
         tab.simulateUserActivation();
         QVERIFY(!tab.window().isInLab() || waitUntilReady(tab));
         const auto beneath = tab.history();
-        tab.window().fileOpener().open(paths);
+        test::openFiles(tab.window(), paths);
         QVERIFY(tab.student().waitFor(
             [&] { return !readTabStorage("recording").isEmpty() || !readTabStorage("logs").isEmpty(); }));
         QVERIFY(tab.window().pages().isOverlayShown());

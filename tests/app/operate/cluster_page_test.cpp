@@ -5,6 +5,7 @@
 #include "gui/kit/widgets/controls/stepper.h"
 #include "gui/operate/cluster/build_card.h"
 #include "gui/operate/cluster/cluster_page.h"
+#include "gui/operate/cluster/cluster_panel.h"
 #include "gui/operate/cluster/open_card.h"
 #include "gui/operate/cluster/recent_card.h"
 #include "gui/shell/opening/lab_opener.h"
@@ -14,6 +15,7 @@
 #include <QLabel>
 #include <QMimeData>
 #include <QPushButton>
+#include <QSignalSpy>
 
 using namespace halab;
 using namespace halab::app;
@@ -114,6 +116,31 @@ private Q_SLOTS:
         QCOMPARE(int(lab.window().controller().options().reach), int(Reach::Lab));
     }
 
+    /// The result of a read can arrive only in the event loop, so the first read is still unfinished when it ends.
+    void endedReadStartsNothing_data()
+    {
+        QTest::addColumn<bool>("isCanceled");
+        QTest::newRow("canceled") << true;
+        QTest::newRow("replaced") << false;
+    }
+    void endedReadStartsNothing()
+    {
+        QFETCH(const bool, isCanceled);
+        const UserConfigFolder folder;
+        LabWindow lab;
+        QSignalSpy starts(lab.window().pages().cluster(), &ClusterPage::startRequested);
+        lab.window().fileOpener().open({folder.writeCompose()});
+        auto* progress = lab.window().findChild<QWidget*>(QStringLiteral("openProgress"));
+        QVERIFY(progress != nullptr && starts.isEmpty());
+        if (isCanceled) {
+            progress->findChild<QPushButton*>()->click();
+            QVERIFY(test::waitForOpenedFiles(lab.window()) && starts.isEmpty());
+        }
+        test::openFiles(lab.window(), {folder.writeAlertmanager()});
+        QCOMPARE(starts.size(), 1);
+        QCOMPARE(lab.page().cluster()->panel()->start().title, QStringLiteral("alertmanager.yml"));
+    }
+
     void rejectsUnsupportedOrMissingFiles()
     {
         const UserConfigFolder folder;
@@ -142,7 +169,7 @@ private Q_SLOTS:
         const UserConfigFolder folder;
         const auto path = folder.write(QStringLiteral("alertmanager.yml"), text);
         LabWindow lab;
-        lab.window().fileOpener().open({path});
+        test::openFiles(lab.window(), {path});
         const auto* page = lab.window().pages().cluster();
         QVERIFY(page->isVisible());
         QVERIFY2(page->openCard()->errorText().contains(expectedText), qPrintable(page->openCard()->errorText()));
@@ -158,7 +185,7 @@ private Q_SLOTS:
         const auto compose = folder.writeCompose();
         LabWindow lab;
         Student student(lab.window());
-        lab.window().fileOpener().open({compose});
+        test::openFiles(lab.window(), {compose});
         QVERIFY2(lab.window().isInLab(), qPrintable(lab.window().pages().cluster()->openCard()->errorText()));
         lab.window().goHome();
         student.click(student.find(QStringLiteral("startCluster")));
@@ -172,7 +199,7 @@ private Q_SLOTS:
         QVERIFY2(card->accessibleName().contains(QStringLiteral("error")), qPrintable(card->accessibleName()));
         lab.pictures(QStringLiteral("cluster-recent"));
         student.click(card);
-        QVERIFY(lab.window().isInLab());
+        QVERIFY(test::waitForOpenedFiles(lab.window()) && lab.window().isInLab());
         QVERIFY(QFile::remove(compose));
         lab.window().goHome();
         QVERIFY(student.waitFor([&] { return !isListed(); }));

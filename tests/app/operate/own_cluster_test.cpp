@@ -180,7 +180,7 @@ private Q_SLOTS:
         file.close();
         LabWindow lab;
         Student student(lab.window());
-        lab.window().fileOpener().open({file.fileName()});
+        test::openFiles(lab.window(), {file.fileName()});
         QVERIFY2(student.waitFor([&] { return hasNode(student, "b") && findingCardFor(lab, "one-machine"); }),
             student.story());
         lab.page().cluster()->editing().request({.verb = lab::DesignEdit::addMachine});
@@ -251,7 +251,7 @@ private Q_SLOTS:
         const auto before = UserConfigFolder::read(configuration);
         LabWindow lab;
         Student student(lab.window());
-        lab.window().fileOpener().open({compose});
+        test::openFiles(lab.window(), {compose});
         lab.window().controller().setSpeed(20);
         QVERIFY2(
             student.waitFor([&] { return isRunning(student, "prometheus-1") && isRunning(student, "alertmanager-2"); }),
@@ -287,7 +287,7 @@ private Q_SLOTS:
         file.close();
         LabWindow lab;
         Student student(lab.window());
-        lab.window().fileOpener().open({file.fileName()});
+        test::openFiles(lab.window(), {file.fileName()});
         QVERIFY2(student.waitFor([&] { return hasNode(student, "alertmanager-1"); }), student.story());
         const auto textOf = [&](const char* name) {
             return lab.window().findChild<QLabel*>(QString::fromLatin1(name))->text();
@@ -331,7 +331,7 @@ private Q_SLOTS:
         QVERIFY(lab.window().isInLab());
 
         lab.window().goHome();
-        lab.window().fileOpener().open({saved});
+        test::openFiles(lab.window(), {saved});
         if (auto* question = lab.window().findChild<QDialog*>(QStringLiteral("openingDialog")))
             question->accept();
         QVERIFY2(student.waitFor([&] { return lab.window().isInLab() && isRunning(student, "alertmanager-2"); }),

@@ -3,6 +3,7 @@
 #include "base/unzip.h"
 #include "common/labs/zipped_lab.h"
 #include "common/link_file.h"
+#include "gui/kit/platform/async.h"
 #include "gui/kit/platform/browser_texts.h"
 #include "gui/kit/platform/capabilities.h"
 #include "gui/kit/platform/files.h"
@@ -22,6 +23,7 @@
 #include <QHBoxLayout>
 #include <QKeyEvent>
 #include <QLabel>
+#include <QProgressDialog>
 #include <QPushButton>
 #include <QScrollArea>
 #include <QVBoxLayout>
@@ -33,6 +35,7 @@ namespace halab::app {
 namespace {
 
 constexpr int recentClustersShownByDefault = 6;
+constexpr int openProgressDelayMs = 300; ///< Most deployments are read sooner, and get no dialog.
 
 } // namespace
 
@@ -176,28 +179,56 @@ void ClusterPage::removeRecent(const RecentCluster& cluster)
         m_buildCard->startButton()->setFocus(Qt::OtherFocusReason);
 }
 
-void ClusterPage::open(const QStringList& paths)
+void ClusterPage::open(const QStringList& paths, const std::function<void()>& then)
 {
     m_openCard->showDropHint({});
     if (const auto link = paths.size() == 1 ? readLinkFile(paths.front().toStdString()) : std::nullopt)
         return Q_EMIT openLinkRequested(QString::fromStdString(*link));
-    if (paths.size() == 1)
-        if (const auto lab = labFolderOf(paths.front()); !lab.isEmpty())
-            return Q_EMIT openLabRequested(lab);
     m_lastFolder = QFileInfo(paths.value(0)).absolutePath();
+    QString lab = paths.size() == 1 ? labFolderOf(paths.front()) : QString();
     const auto first = paths.value(0).toStdString();
     const bool isZip = paths.size() == 1 && QFileInfo(paths.front()).isFile() && hasZipExtension(first);
-    const auto zipped = isZip ? unpackLab(first) : fail(ErrorKind::NotFound, {});
-    if (zipped) {
+    if (const auto zipped = isZip ? unpackLab(first) : fail(ErrorKind::NotFound, {})) {
         syncStorage();
-        return Q_EMIT openLabRequested(QString::fromStdString(*zipped));
+        lab = QString::fromStdString(*zipped);
+    } else if (zipped.error().kind != ErrorKind::NotFound) {
+        return showOpenError(paths, zipped.error());
     }
-    const auto opened =
-        zipped.error().kind == ErrorKind::NotFound ? clusterFromFiles(paths) : std::unexpected(zipped.error());
-    if (opened)
-        return start(*opened, paths);
+    if (lab.isEmpty())
+        return readInBackground(paths, then);
+    Q_EMIT openLabRequested(lab);
+    then();
+}
+
+void ClusterPage::readInBackground(const QStringList& paths, const std::function<void()>& then)
+{
+    delete m_openProgress; // The result of an earlier call is dropped with its dialog.
+    m_openProgress = new QProgressDialog(
+        tr("Reading %1…").arg(sanitizeLine(QFileInfo(paths.value(0)).fileName())), tr("Cancel"), 0, 0, window());
+    m_openProgress->setObjectName(QStringLiteral("openProgress"));
+    m_openProgress->findChild<QLabel*>()->setTextFormat(Qt::PlainText);
+    m_openProgress->setWindowModality(Qt::WindowModal);
+    m_openProgress->setMinimumDuration(openProgressDelayMs);
+    m_openProgress->setValue(0);
+    connect(m_openProgress, &QProgressDialog::canceled, m_openProgress, &QObject::deleteLater);
+    runAsync(
+        m_openProgress, [paths] { return clusterFromFiles(paths); },
+        [this, paths, then](const Result<ClusterStart>& opened) {
+            const bool wasCanceled = m_openProgress->wasCanceled();
+            delete m_openProgress;
+            if (wasCanceled)
+                return;
+            if (!opened)
+                return showOpenError(paths, opened.error());
+            start(*opened, paths);
+            then();
+        });
+}
+
+void ClusterPage::showOpenError(const QStringList& paths, const Error& error)
+{
     const auto title = tr("%1 cannot be opened").arg(sanitizeLine(QFileInfo(paths.value(0)).fileName()));
-    const auto reason = adaptTextForPlatform(sanitizeText(opened.error().toString()));
+    const auto reason = adaptTextForPlatform(sanitizeText(error.toString()));
     m_openCard->showError(title, reason);
     m_scroll->ensureWidgetVisible(m_openCard);
     m_openCard->filesButton()->setFocus(Qt::OtherFocusReason);

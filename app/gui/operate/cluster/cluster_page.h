@@ -5,12 +5,16 @@
 #include "gui/operate/cluster/cluster_start.h"
 #include "gui/operate/cluster/recent_clusters.h"
 
+#include <QPointer>
 #include <QWidget>
+
+#include <functional>
 
 class QBoxLayout;
 class QFrame;
 class QGridLayout;
 class QLabel;
+class QProgressDialog;
 class QPushButton;
 class QScrollArea;
 class QToolButton;
@@ -29,8 +33,11 @@ public:
 
     /// Reloads the recent clusters, clears any error and focuses the Start button.
     void reset();
-    /// Opens the cluster, lab or link that the files contain, or shows why that failed.
-    void open(const QStringList& paths);
+    /// Opens the cluster, lab or link that the files contain, or shows why that failed. The files of a
+    /// deployment are read in the background, and the user can cancel that. `then` is called once a start has been
+    /// requested.
+    void open(
+        const QStringList& paths, const std::function<void()>& then = [] {});
     void chooseFiles();
     void chooseFolder();
     /// Shows the name of what is being dragged over the page. An empty name ends the hint.
@@ -60,6 +67,8 @@ private:
     void showRecent();
     void startRecent(const RecentCluster& cluster);
     void removeRecent(const RecentCluster& cluster);
+    void readInBackground(const QStringList& paths, const std::function<void()>& then);
+    void showOpenError(const QStringList& paths, const Error& error);
     void start(const ClusterStart& start, const QStringList& paths);
     void applyTheme();
     void updateLayout();
@@ -75,6 +84,7 @@ private:
     QGridLayout* m_recentGrid = nullptr;
     QPushButton* m_showAllButton = nullptr; ///< reveals the older recent clusters
     QList<RecentCard*> m_recentCards;
+    QPointer<QProgressDialog> m_openProgress; ///< Exists while files are being read.
     QString m_lastFolder; ///< the initial folder of the file dialogs
     bool m_showsAllRecent = false;
 };

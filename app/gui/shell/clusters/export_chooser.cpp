@@ -40,8 +40,7 @@ void ExportChooser::fillMenu()
         exportWhenStarted();
     };
     const auto exportPaths = [this](const QStringList& paths) {
-        m_pages.cluster()->open(paths);
-        exportWhenStarted();
+        m_pages.cluster()->open(paths, [this] { exportWhenStarted(); });
     };
     auto* menu = m_pages.home()->exportMenu();
     menu->clear();
