@@ -266,4 +266,17 @@ private:
     std::string m_log;
 };
 
+/// The seeds below soundDesignCount give sound designs, and the others each flaw in turn.
+inline constexpr unsigned soundDesignCount = 28, seededDesignCount = 100;
+
+inline DesignFlaw flawOfSeed(unsigned seed) { return DesignFlaw((seed - soundDesignCount) % designFlawNames.size()); }
+
+inline RandomDesign makeSeededDesign(unsigned seed)
+{
+    RandomDesign out(seed);
+    if (seed >= soundDesignCount)
+        out.plant(flawOfSeed(seed));
+    return out;
+}
+
 } // namespace halab::test

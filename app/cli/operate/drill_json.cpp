@@ -142,6 +142,7 @@ void writeVerdict(json::Writer& out, const drill::ClusterVerdict& verdict)
     out.key("rows").beginArray();
     for (const drill::VerdictRow& row : verdict.rows) {
         out.beginObject().field("part", keywordOf(row.part)).field("effect", keywordOf(row.effect));
+        out.field("unavoidable", row.isUnavoidable);
         out.field("tone", keywordOf(row.tone)).field("text", describeRow(row)).endObject();
     }
     out.endArray().endObject();

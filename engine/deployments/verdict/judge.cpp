@@ -2,6 +2,8 @@
 
 #include "base/i18n.h"
 #include "base/text.h"
+#include "cluster/design/forms/design_form.h"
+#include "cluster/design/forms/receiver_services.h"
 #include "drill/weak_spots.h"
 #include "explain/cause_catalog.h"
 
@@ -44,6 +46,12 @@ std::vector<VerdictProblem> listProblems(const DeploymentDrillResult& result)
         problem->findingIndices.push_back(i);
     }
     return out;
+}
+
+/// Returns true if `row` shows a lost page, or harm that the user could prevent.
+bool contradictsGreenVerdict(const drill::VerdictRow& row)
+{
+    return row.tone > VerdictTone::Good && (!row.isUnavoidable || row.effect >= drill::FailureEffect::SomePagesMissing);
 }
 
 std::string describeScope(const DeploymentDrillResult& result)
@@ -93,7 +101,9 @@ drill::ClusterVerdict makeVerdict(const DeploymentDrillResult& result)
     if (report.outcome == drill::DrillReport::Outcome::Broken)
         out.tone = VerdictTone::Error;
     else if (report.outcome == drill::DrillReport::Outcome::NothingFound && report.isComplete)
-        out.tone = out.problems.empty() ? VerdictTone::Good : VerdictTone::Warning;
+        out.tone = out.problems.empty() && std::ranges::none_of(out.rows, contradictsGreenVerdict)
+            ? VerdictTone::Good
+            : VerdictTone::Warning;
     for (const VerdictProblem& problem : out.problems) {
         if (!problem.causeId.empty())
             out.explainedRules.emplace(explain::canonicalCauseName(problem.causeId));
@@ -113,6 +123,9 @@ std::optional<ProblemFix> findFix(
     const RootCause* cause = result.causeOf(index);
     if (cause != nullptr && cause->isAdviceProven() && cause->repair->hasEdits())
         return cause->repair->edits;
+    if (problem.causeId == "no-heartbeat")
+        return lab::makePartEdit(lab::DesignEdit::configure, {.kind = lab::PartKind::Receiver},
+            {{"name", "heartbeat"}, {"service", std::string(lab::heartbeatService)}});
     const drill::DrillCluster& cluster = input.ownCluster();
     return drill::suggestDesignFix(
         {.title = {}, .site = cluster.site, .nodes = cluster.nodes}, result.report.findings.at(index));

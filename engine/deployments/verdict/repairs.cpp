@@ -10,6 +10,7 @@
 #include "export/plan.h"
 #include "lint/server_facts.h"
 #include "settings/yaml_values.h"
+#include "verdict/self_monitoring_repair.h"
 
 #include <algorithm>
 #include <array>
@@ -338,6 +339,8 @@ void resetSendTimeouts(const FindingContext& context, RootCause& cause)
 void addAlertRule(
     const FindingContext& context, RootCause& cause, const std::string& name, const std::string& expression)
 {
+    if (addSelfMonitoring(context, cause))
+        return;
     const std::vector<std::string> lines{"alert: " + name, "expr: " + yaml::quoteScalar(expression), "for: 1m",
         "labels: {severity: " + yaml::quoteScalar(exports::findPagingSeverity(context.view.deployment())) + "}"};
     for (const std::string& node : context.nodes(deploy::ServerKind::Prometheus))

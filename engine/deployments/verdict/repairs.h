@@ -54,7 +54,7 @@ void copyRule(
 /// Suggests resetting each configured timeout for sending alerts to the default, 10s.
 void resetSendTimeouts(const FindingContext& context, RootCause& cause);
 /// Adds a suggested repair to `cause`: a new alerting rule with `name` and `expression`. The rule goes to each
-/// Prometheus that already has alerting rules.
+/// Prometheus that already has alerting rules. If no server is scraped, suggests addSelfMonitoring() instead.
 void addAlertRule(
     const FindingContext& context, RootCause& cause, const std::string& name, const std::string& expression);
 

@@ -9,6 +9,7 @@
 #include "tracking/event_fields.h"
 #include "verdict/cause_detectors.h"
 #include "verdict/repairs.h"
+#include "verdict/self_monitoring_repair.h"
 
 #include <algorithm>
 
@@ -176,6 +177,7 @@ std::optional<RootCause> detectUnnoticedFailure(const FindingContext& context)
         .advice = I18n::tr("Let each Prometheus scrape all servers by their own addresses, and alert on up == 0."),
         .checkRules = {lint::serverNotMonitored.id}};
     addLocation(context, out, context.locationOfKey(survivors.front(), {"scrape_configs"}));
+    addSelfMonitoring(context, out);
     return out;
 }
 

@@ -53,43 +53,39 @@ bool isListedOnlyIfBroken(FailedPart part)
     return part == FailedPart::Nothing || part == FailedPart::OtherLink || part == FailedPart::Receiver;
 }
 
-/// Returns the effect of a violation that no configuration prevents. Most are rare, and only the full table has them.
-FailureEffect unavoidableEffect(FailedPart part, DrillPromise promise)
-{
-    if (promise == DrillPromise::Once && part == FailedPart::GossipLink)
-        return FailureEffect::IntendedDuplicate;
-    const bool isLoss = promise == DrillPromise::Notified && !isListedOnlyIfBroken(part);
-    return isLoss ? FailureEffect::NoPage : FailureEffect::OnePage;
-}
-
 VerdictRow judgeCell(const DrillReport& report, FailedPart part, DrillPromise promise, const DrillCell& cell)
 {
     using enum DrillCell::Verdict;
     VerdictRow out{.part = part};
     const DrillCell::Verdict verdict = cell.doubtedVerdict.value_or(cell.verdict);
-    if (verdict == Unavoidable)
-        out.effect = unavoidableEffect(part, promise);
+    if (verdict == Unavoidable && promise == DrillPromise::Once && part == FailedPart::GossipLink)
+        out.effect = FailureEffect::IntendedDuplicate;
     else if (verdict == Kept)
         out.effect = FailureEffect::OnePage;
-    else if (cell.verdict == Broken)
+    else if (cell.verdict == Broken || verdict == Unavoidable)
         out.effect = brokenEffects.at(indexOf(promise));
+    const DrillFinding* finding = cell.findingIndex ? &report.findings.at(*cell.findingIndex) : nullptr;
+    out.isUnavoidable = verdict == Unavoidable && (finding == nullptr || !finding->isWeakSpot());
     if (out.effect == FailureEffect::NoPage && !cell.losesAllAlerts)
         out.effect = FailureEffect::SomePagesMissing;
     if (cell.doubtedVerdict || out.effect == FailureEffect::NotJudged)
         return out;
-    const bool isOpen =
-        cell.verdict == Broken && (!cell.findingIndex || report.findings.at(*cell.findingIndex).isOpen());
+    const bool isOpen = cell.verdict == Broken && (finding == nullptr || finding->isOpen());
     out.tone = isOpen                          ? VerdictTone::Error
         : out.effect == FailureEffect::OnePage ? VerdictTone::Good
                                                : VerdictTone::Warning;
     return out;
 }
 
-/// Orders the rows of one part from best to worst: good, in doubt, not judged, and harmful.
+/// Orders the rows of one part from best to worst: good, in doubt, with unavoidable harm, not judged, and with harm
+/// that the user can act on. A lost page counts as the last, even if it is unavoidable.
 auto rankOfRow(const VerdictRow& row)
 {
-    const bool isHarmful = row.tone > VerdictTone::Good && row.effect != FailureEffect::IntendedDuplicate;
-    return std::tuple(isHarmful, row.effect == FailureEffect::NotJudged, row.effect, row.tone == VerdictTone::Unknown);
+    const bool isHarmful =
+        row.tone > VerdictTone::Good && (!row.isUnavoidable || row.effect >= FailureEffect::SomePagesMissing);
+    const FailureEffect effect = row.effect == FailureEffect::IntendedDuplicate ? FailureEffect::Duplicate : row.effect;
+    return std::tuple(isHarmful, row.effect == FailureEffect::NotJudged, effect, !row.isUnavoidable,
+        row.tone == VerdictTone::Unknown);
 }
 
 VerdictRow worseRow(const VerdictRow& a, const VerdictRow& b)
@@ -117,9 +113,13 @@ VerdictRow judgeFailure(const DrillReport& report, const DrillRow& failure)
         return judgeCell(report, failure.part, promise, failure.cells.at(indexOf(promise)));
     };
     VerdictRow out = judge(DrillPromise::Notified);
+    if (out.isUnavoidable && isListedOnlyIfBroken(failure.part))
+        out = {.part = failure.part};
     for (const DrillPromise promise : promises) {
         const VerdictRow next = judge(promise);
         const bool isWithheld = failure.cells.at(indexOf(promise)).doubtedVerdict == DrillCell::Verdict::Broken;
+        if (next.isUnavoidable && isListedOnlyIfBroken(failure.part))
+            continue;
         // "One page" is a statement about two promises. The others count only if they are broken.
         if (next.tone > VerdictTone::Good ||
             (promise == DrillPromise::Once && (isWithheld || next.effect != FailureEffect::NotJudged)))
@@ -175,7 +175,11 @@ std::string describeEffect(const VerdictRow& row)
 {
     const std::string text = I18n::tr(effectTerms.at(static_cast<std::size_t>(row.effect)).description);
     const bool isInDoubt = row.tone == VerdictTone::Unknown && row.effect != FailureEffect::NotJudged;
-    return isInDoubt ? formatText(I18n::tr("%1 (not certain)"), {text}) : text;
+    if (isInDoubt)
+        return formatText(I18n::tr("%1 (not certain)"), {text});
+    const bool isExcused =
+        row.isUnavoidable && row.tone == VerdictTone::Warning && row.effect != FailureEffect::IntendedDuplicate;
+    return isExcused ? formatText(I18n::tr("%1, unavoidable"), {text}) : text;
 }
 
 std::string describeRow(const VerdictRow& row) { return titleOf(row.part) + ": " + describeEffect(row); }

@@ -37,6 +37,7 @@ struct VerdictRow {
     FailedPart part = FailedPart::Nothing;
     FailureEffect effect = FailureEffect::NotJudged;
     VerdictTone tone = VerdictTone::Unknown; ///< VerdictTone::Unknown beside an effect means that it is in doubt.
+    bool isUnavoidable = false; ///< True if no configuration and no further machine prevents the effect.
     Duration noticedAfter{}; ///< The longest time until somebody learns of the failure. Zero if that is not known.
 };
 

@@ -73,11 +73,7 @@ bool Exemptions::hasPathTo(const std::string& receiver) const
 
 bool Exemptions::isGossipCut() const
 {
-    const auto isGossipLink = [&](const auto& ends) {
-        return std::ranges::contains(m_alertmanagers, ends.first) &&
-            std::ranges::contains(m_alertmanagers, ends.second);
-    };
-    return hasFailure(DrillFailure::Kind::BlockUdp) || std::ranges::any_of(m_effects.cutLinks, isGossipLink);
+    return hasFailure(DrillFailure::Kind::BlockUdp) || m_effects.cutsGossip(m_scenario.cluster);
 }
 
 Duration Exemptions::receiverDelay(const std::string& receiver) const

@@ -84,4 +84,12 @@ FailureEffects::FailureEffects(const DrillCluster& cluster, const std::vector<Dr
     interrupted.insert(down.begin(), down.end());
 }
 
+bool FailureEffects::cutsGossip(const DrillCluster& cluster) const
+{
+    const DrillNodeNames alertmanagers = nodesOf(cluster, lab::NodeKind::Alertmanager);
+    return std::ranges::any_of(cutLinks, [&](const auto& ends) {
+        return std::ranges::contains(alertmanagers, ends.first) && std::ranges::contains(alertmanagers, ends.second);
+    });
+}
+
 } // namespace halab::drill

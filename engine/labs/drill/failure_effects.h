@@ -40,6 +40,8 @@ struct FailureEffects {
     {
         return cutLinks.contains(std::minmax(node, other));
     }
+    /// Returns true if one of the cut links is between two Alertmanagers.
+    bool cutsGossip(const DrillCluster& cluster) const;
     /// Returns true if the injected failures neither interrupt one of the two nodes nor cut the link between them.
     bool stayConnected(const std::string& node, const std::string& other) const
     {

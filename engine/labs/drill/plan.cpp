@@ -272,10 +272,10 @@ FailedPart failedPartOf(const DrillCluster& cluster, const std::vector<DrillFail
         return FailedPart::Zone;
     case FailureKind::MachinePartition:
     case FailureKind::ZonePartition:
+    case FailureKind::Cut:
+        return FailureEffects(cluster, failures).cutsGossip(cluster) ? FailedPart::GossipLink : FailedPart::OtherLink;
     case FailureKind::BlockUdp:
         return FailedPart::GossipLink;
-    case FailureKind::Cut:
-        return affectsOnly(lab::NodeKind::Alertmanager) ? FailedPart::GossipLink : FailedPart::OtherLink;
     case FailureKind::SlowReceiver:
     case FailureKind::FailingReceiver:
         return FailedPart::Receiver;

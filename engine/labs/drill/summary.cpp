@@ -47,8 +47,12 @@ std::string passHeadline(const DrillReport& report)
 {
     if (std::ranges::any_of(report.findings, &DrillFinding::isAccepted))
         return I18n::tr("Apart from accepted findings, no weak spot was found.");
-    return std::ranges::count(report.findings, Exemption::OnlyMachine, &DrillFinding::exemption) > 0
-        ? I18n::tr("The only weak spot found is that all servers share one machine.")
+    if (std::ranges::contains(report.findings, Exemption::OnlyMachine, &DrillFinding::exemption))
+        return I18n::tr("The only weak spot found is that all servers share one machine.");
+    if (report.hasHeartbeat == false)
+        return I18n::tr("The only weak spot found is that nobody notices if everything fails.");
+    return std::ranges::contains(report.findings, Exemption::NoPathLeft, &DrillFinding::exemption)
+        ? I18n::tr("No weak spot was found, but two failures at once can lose an alert.")
         : I18n::tr("No weak spot was found.");
 }
 

@@ -2,6 +2,7 @@
 // design with one planted flaw must get a known cause, and become green by the offered fixes.
 
 #include "export/export_support.h"
+#include "host/world.h"
 #include "lint/linter.h"
 #include "support/random_designs.h"
 #include "support/registry.h"
@@ -17,7 +18,6 @@ namespace design_sweep_test {
 
 using drill::VerdictTone, verdict::JudgeDepth;
 
-constexpr unsigned soundDesignCount = 28, designsPerFlaw = 8;
 constexpr std::array sampledSeeds{2U, 29U, 32U, 35U, 66U}; ///< One sound design, and four flaws.
 
 struct Judgement {
@@ -49,6 +49,14 @@ Judgement judgeDesign(const lab::ClusterDesign& design, JudgeDepth depth)
 std::string describeSentenceAndRows(const drill::ClusterVerdict& verdict)
 {
     return verdict.sentence + " " + joined(verdict.rows, "; ", drill::describeRow);
+}
+
+/// Leaves out what only the full drill shows: the unavoidable harm at other moments, and after a failure's end.
+std::string describeAvoidableHarm(const drill::ClusterVerdict& verdict)
+{
+    return verdict.sentence + " " + joined(verdict.rows, "; ", [](const drill::VerdictRow& row) {
+        return row.tone == VerdictTone::Good || row.isUnavoidable ? titleOf(row.part) : describeRow(row);
+    });
 }
 
 std::string describeVerdict(const drill::ClusterVerdict& verdict)
@@ -139,7 +147,7 @@ private Q_SLOTS:
     static void soundDesignIsGreen_data()
     {
         QTest::addColumn<unsigned>("seed");
-        for (unsigned seed = 0; seed < design_sweep_test::soundDesignCount; ++seed)
+        for (unsigned seed = 0; seed < soundDesignCount; ++seed)
             if (isWholeSweep() || std::ranges::contains(design_sweep_test::sampledSeeds, seed))
                 QTest::addRow("seed %u", seed) << seed;
     }
@@ -161,18 +169,17 @@ private Q_SLOTS:
             "design: " + describeVerdict(designed) + built.log();
         QVERIFY2(exported.result.report.outcome == drill::DrillReport::Outcome::NothingFound, failure.c_str());
         if (target.name != "docker" && target.name != "compose") // these put all servers on one machine
-            QVERIFY2(describeSentenceAndRows(exported.verdict) == describeSentenceAndRows(designed), failure.c_str());
+            QVERIFY2(describeAvoidableHarm(exported.verdict) == describeAvoidableHarm(designed), failure.c_str());
     }
 
     static void flawIsExplainedAndFixed_data()
     {
         QTest::addColumn<std::size_t>("flawIndex");
         QTest::addColumn<unsigned>("seed");
-        unsigned seed = design_sweep_test::soundDesignCount;
-        for (unsigned round = 0; round < design_sweep_test::designsPerFlaw; ++round)
-            for (std::size_t i = 0; i < designFlawNames.size(); ++i, ++seed)
-                if (isWholeSweep() || std::ranges::contains(design_sweep_test::sampledSeeds, seed))
-                    QTest::addRow("%s, seed %u", designFlawNames.at(i), seed) << i << seed;
+        for (unsigned seed = soundDesignCount; seed < seededDesignCount; ++seed)
+            if (const auto i = std::size_t(flawOfSeed(seed));
+                isWholeSweep() || std::ranges::contains(design_sweep_test::sampledSeeds, seed))
+                QTest::addRow("%s, seed %u", designFlawNames.at(i), seed) << i << seed;
     }
     void flawIsExplainedAndFixed()
     {
@@ -180,8 +187,7 @@ private Q_SLOTS:
         constexpr int fixesMax = 4; // A fix may be only the first of several.
         QFETCH(const std::size_t, flawIndex);
         QFETCH(const unsigned, seed);
-        RandomDesign built(seed);
-        built.plant(DesignFlaw(flawIndex));
+        const RandomDesign built = makeSeededDesign(seed);
         lab::ClusterDesign design = built.design();
         std::string history;
         for (int fixCount = 0;; ++fixCount) {
@@ -209,6 +215,29 @@ private Q_SLOTS:
         }
         const std::string warnings = listWarningsOfExports(design);
         QVERIFY2(warnings.empty(), (warnings + history + built.log()).c_str());
+    }
+
+    /// The sample has one server of each kind, and no rule that watches them.
+    static void fixesTurnTheSingleSampleIntoAPair()
+    {
+        using namespace design_sweep_test;
+        constexpr int fixesMax = 12;
+        const auto machine = makeMachineHost();
+        const auto files = deploy::collectFiles(
+            machine->host().disk(), {qEnvironmentVariable("HALAB_SOURCE_DIR").toStdString() + "/docs/examples/single"});
+        const auto cluster = convert::makeClusterFiles(deploy::readDeployment(files.value()).deployment, "single");
+        lab::ClusterDesign design = designOf(convert::loadLabFromFiles(cluster.value().files).value());
+        std::string history;
+        for (int fixCount = 0;; ++fixCount) {
+            const Judgement judged = judgeDesign(design, JudgeDepth::EachFailure);
+            history += describeVerdict(judged.verdict);
+            if (judged.verdict.tone == VerdictTone::Good)
+                break;
+            std::optional<verdict::ProblemFix> fix;
+            for (std::size_t i = 0; i < judged.verdict.problems.size() && !fix; ++i)
+                fix = findFix(judged.input, judged.result, judged.verdict.problems[i]);
+            QVERIFY2(fix && fixCount < fixesMax && applyFix(design, *fix), history.c_str());
+        }
     }
 
     void cleanupTestCase() const { QVERIFY(m_delayingSlowCount >= m_harmlessSlowCount); }

@@ -44,12 +44,14 @@ private Q_SLOTS:
         row("one of two is lost", Alertmanager, "kkkkkk x-kkkb", "no page, error");
         row("one team's alert is lost", Machine, "b-kkkk", "some pages missing, error");
         row("late and twice", Machine, "kbkkkk kkbkkk", "a late page, error");
-        row("a rare duplicate", Alertmanager, "kkukkk", "one page, good");
+        row("a rare duplicate", Alertmanager, "kkukkk", "two pages, unavoidable, warning");
+        row("a rare false resolved", Alertmanager, "kkkkkk kkkukk", "a false “resolved”, unavoidable, warning");
+        row("avoidable before unavoidable", Alertmanager, "kkukkk kkkkkb", "nobody notices, error");
         row("a split", GossipLink, "kkkkku kkukuk", "two pages, as intended, warning");
         row("an unnoticed split", GossipLink, "kkukub", "nobody notices, error");
-        row("the only machine", Machine, "u-kkkk", "no page, warning");
+        row("an unavoidable loss", Machine, "u-kkkk", "no page, unavoidable, warning");
         row("the only machine, without a heartbeat", Machine, "u-kkkb", "no page, error");
-        row("both replicas", TwoParts, "kkkkkk u-kkkk", "no page, warning");
+        row("both replicas", TwoParts, "kkkkkk u-kkkk", "no page, unavoidable, warning");
         row("a receiver that refuses", Receiver, "u-kkku", "");
         row("a receiver that refuses unnoticed", Receiver, "u-kkkb", "nobody notices, error");
         row("a sound baseline", Nothing, "kkkkk-", "");

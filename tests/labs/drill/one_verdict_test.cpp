@@ -58,9 +58,12 @@ private Q_SLOTS:
         for (const QString& command : QStringList{"drill @sound", exportCommand, "drill @files", "pair @files"}) {
             const QString output = runHalab(command, 0);
             QVERIFY2(output.contains("No weak spot was found."), qPrintable(output));
+            // Only the full drill lets a paused Alertmanager go on.
+            const QString ofAlertmanager = command.startsWith("drill") ? "two pages, unavoidable" : "one page";
             QCOMPARE(rowsOf(output),
-                "A Prometheus: one page; An Alertmanager: one page; A machine: one page; The link between them: two "
-                "pages, as intended; Everything: the heartbeat stops");
+                "A Prometheus: one page; An Alertmanager: " + ofAlertmanager +
+                    "; A machine: one page; The link between them: two pages, as intended; Everything: the heartbeat "
+                    "stops");
         }
         QVERIFY(runHalab("check @sound", 0).contains("No problems found"));
     }
