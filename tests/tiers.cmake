@@ -27,6 +27,7 @@ halab_exclude_from_quick_tier(slow
     app.reload app.calm_view app.window_memory app.talk app.talk_room app.four_uses export_trial.renaming
     rootcause.verdict_properties rootcause.address_changes rootcause.drill_targets lab.weak_spots
     pairing.check_agrees pairing.secret_audience drill.one_verdict rootcause.design_sweep
+    rootcause.drill_shortcuts
     rootcause.drill_fidelity rootcause.drill_mutants export.export_meaning export_trial.export_trial
     export.secret_outputs lint.unreadable installed.nonsense installed.programs
     lab.on_call lab.incident_verdict app.on_call terminal.on_call lab.old_progress lab.other_timings lab.variation

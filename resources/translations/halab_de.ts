@@ -14406,6 +14406,22 @@ hochverfügbar</translation>
         <source>Compare the selector with job_name and metric_relabel_configs in scrape_configs, or add the missing job.</source>
         <translation>Vergleiche den Selektor mit job_name und metric_relabel_configs in scrape_configs, oder ergänze den fehlenden Job.</translation>
     </message>
+    <message>
+        <source>%1, unavoidable</source>
+        <translation>%1, unvermeidbar</translation>
+    </message>
+    <message>
+        <source>A failure ends earlier if it can no longer break a promise. Of failures that hit equal replicas, only one is simulated.</source>
+        <translation>Ein Ausfall endet früher, wenn er keine Zusage mehr brechen kann. Von Ausfällen, die gleiche Replikate treffen, wird nur einer simuliert.</translation>
+    </message>
+    <message>
+        <source>The only weak spot found is that nobody notices if everything fails.</source>
+        <translation>Die einzige gefundene Schwachstelle: Niemand bemerkt es, wenn alles ausfällt.</translation>
+    </message>
+    <message>
+        <source>No weak spot was found, but two failures at once can lose an alert.</source>
+        <translation>Keine Schwachstelle gefunden, aber bei zwei Ausfällen zugleich kann ein Alarm verloren gehen.</translation>
+    </message>
 </context>
 <context>
     <name>InspectorPages</name>
@@ -17836,6 +17852,14 @@ Klick blendet diese Zeitreihe aus. Strg+Klick zeigt nur diese.</translation>
     <message>
         <source>Configurations (*.yml *.yaml *.sh *.service *.container *.json *.env *.zip);;All files (*)</source>
         <translation>Konfigurationen (*.yml *.yaml *.sh *.service *.container *.json *.env *.zip);;Alle Dateien (*)</translation>
+    </message>
+    <message>
+        <source>Reading %1…</source>
+        <translation>%1 wird gelesen…</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>Abbrechen</translation>
     </message>
 </context>
 <context>

@@ -14406,6 +14406,22 @@ en haute disponibilité</translation>
         <source>Compare the selector with job_name and metric_relabel_configs in scrape_configs, or add the missing job.</source>
         <translation>Comparez le sélecteur à job_name et metric_relabel_configs dans scrape_configs, ou ajoutez le job manquant.</translation>
     </message>
+    <message>
+        <source>%1, unavoidable</source>
+        <translation>%1, inévitable</translation>
+    </message>
+    <message>
+        <source>A failure ends earlier if it can no longer break a promise. Of failures that hit equal replicas, only one is simulated.</source>
+        <translation>Une panne se termine plus tôt si elle ne peut plus rompre de promesse. Parmi les pannes qui touchent des répliques identiques, une seule est simulée.</translation>
+    </message>
+    <message>
+        <source>The only weak spot found is that nobody notices if everything fails.</source>
+        <translation>Le seul point faible trouvé est que personne ne remarque une panne totale.</translation>
+    </message>
+    <message>
+        <source>No weak spot was found, but two failures at once can lose an alert.</source>
+        <translation>Aucun point faible trouvé, mais deux pannes simultanées peuvent faire perdre une alerte.</translation>
+    </message>
 </context>
 <context>
     <name>InspectorPages</name>
@@ -17836,6 +17852,14 @@ Un clic masque cette série. Ctrl+clic affiche seulement celle-ci.</translation>
     <message>
         <source>Configurations (*.yml *.yaml *.sh *.service *.container *.json *.env *.zip);;All files (*)</source>
         <translation>Configurations (*.yml *.yaml *.sh *.service *.container *.json *.env *.zip);;Tous les fichiers (*)</translation>
+    </message>
+    <message>
+        <source>Reading %1…</source>
+        <translation>Lecture de %1…</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>Annuler</translation>
     </message>
 </context>
 <context>

@@ -1,6 +1,7 @@
 // Measures drill performance: one simulated run, and complete drills of a small and a large HA pair on two cores.
 //
 //     benchmark_drill [run] [small] [large] [builder] [pairs]     default: all
+//     benchmark_drill FOLDER...                                   the window's verdict on each saved cluster
 
 #include "benchmarks/usage.h"
 #include "cluster/nodes/headless_cluster.h"
@@ -8,7 +9,8 @@
 #include "convert/cluster_nodes.h"
 #include "deploy/sources/source.h"
 #include "drill/drill.h"
-#include "verdict/deployment_drill.h"
+#include "host/world.h"
+#include "verdict/judge.h"
 
 #include <algorithm>
 #include <cstdio>
@@ -170,16 +172,17 @@ Status measureDrill(const char* label, const DeploymentSize& size, int failures)
     return {};
 }
 
-/// Drills the builder's default pair as the window does: on a worker thread, so that no run can fork, and with causes.
-Status measureBuilderDrill()
+/// Drills `input` as the window does: on a worker thread, so that no run can fork, and with causes.
+Status measureWindowDrill(const std::string& title, Result<verdict::DrillInput> input, verdict::JudgeDepth depth)
 {
-    auto input = verdict::loadLabDrillInput(convert::buildCluster({.machines = 2}).files);
     HALAB_TRY(input);
+    drill::DrillOptions options = optionsFor(depth);
+    options.cores = cores;
     const auto before = benchmark::usageNow();
-    verdict::DeploymentDrill drill(std::move(*input), {.cores = cores});
+    verdict::DeploymentDrill drill(std::move(*input), options);
     std::thread([&] { drill.finish(); }).join();
     const auto after = benchmark::usageNow();
-    std::printf("the builder's pair, as in the window: %zu runs in %.1f s, %.1f s of processor time\n",
+    std::printf("%s, as in the window: %zu runs in %.1f s, %.1f s of processor time\n", title.c_str(),
         drill.completedRunCount(), after.wall - before.wall, after.cpu - before.cpu);
     return {};
 }
@@ -203,10 +206,12 @@ Status runBenchmark(const std::string& part)
     if (part == "large")
         return measureDrill("the same with 150 rules and 30 targets", largePair, 1);
     if (part == "builder")
-        return measureBuilderDrill();
+        return measureWindowDrill("the builder's pair",
+            verdict::loadLabDrillInput(convert::buildCluster({.machines = 2}).files), verdict::JudgeDepth::EachMoment);
     if (part == "pairs")
         return measureDrill("pairs of failures, small pair", smallPair, 2);
-    return fail(ErrorKind::InvalidInput, "there is no part " + part + "; use run, small, large, builder or pairs");
+    return measureWindowDrill(
+        part, verdict::loadLabDrillInput(makeMachineHost()->host().disk(), part), verdict::JudgeDepth::EachFailure);
 }
 
 } // namespace

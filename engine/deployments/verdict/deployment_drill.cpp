@@ -199,6 +199,7 @@ void DeploymentDrill::State::startRepairTest(RootCause& cause)
         .allowedDelay = m_options.allowedDelay,
         .seed = m_options.seed,
         .isBrief = m_options.isBrief,
+        .isExhaustive = m_options.isExhaustive,
         .cores = m_options.cores};
     if (m_options.timeBudget > Duration{})
         m_repairDrillOptions.timeBudget = std::max(timeLeft(), Duration{1});

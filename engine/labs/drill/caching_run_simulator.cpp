@@ -31,12 +31,12 @@ bool CachingRunSimulator::loadFromCache()
 
 Status CachingRunSimulator::startStatus() const { return m_simulator ? m_simulator->startStatus() : Status(); }
 
-std::optional<RunResult> CachingRunSimulator::advance(DrillRun& run, const RunSimulator::ShouldExtend& shouldExtend)
+std::optional<RunResult> CachingRunSimulator::advance(DrillRun& run, const RunSimulator::EndConditions& conditions)
 {
     ++m_steps;
     if (!m_simulator)
         return m_steps < m_cachedSteps ? std::nullopt : std::optional(m_cachedResult);
-    if (!m_simulator->advance(run, shouldExtend))
+    if (!m_simulator->advance(run, conditions))
         return std::nullopt;
     if (m_cache != nullptr)
         m_cache->store(m_key, std::to_string(m_steps) + serializeRunResult(m_simulator->result()));

@@ -18,7 +18,7 @@ public:
     /// Returns an error if a node failed to start.
     Status startStatus() const;
     /// Plays the next step of `run`. Returns the result once the run has ended, and std::nullopt before.
-    std::optional<RunResult> advance(DrillRun& run, const RunSimulator::ShouldExtend& shouldExtend);
+    std::optional<RunResult> advance(DrillRun& run, const RunSimulator::EndConditions& conditions);
 
 private:
     /// Returns false if the cache has no valid entry for the run.

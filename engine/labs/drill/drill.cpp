@@ -8,12 +8,14 @@
 #include "drill/run_simulator.h"
 #include "drill/story.h"
 #include "drill/summary.h"
+#include "drill/symmetry.h"
 #include "drill/texts.h"
 #include "host/branches.h"
 
 #include <algorithm>
 #include <atomic>
 #include <cassert>
+#include <map>
 #include <numeric>
 #include <ranges>
 
@@ -24,6 +26,8 @@ namespace halab::drill {
 struct PlannedRow {
     std::vector<DrillFailure> failures;
     DrillPromiseSet promisesToCheck;
+    /// The earlier row whose runs represent this one, which then has none of its own.
+    std::optional<std::size_t> representative = {};
 };
 
 namespace {
@@ -90,6 +94,7 @@ struct Drill::State {
     /// run, which has no failure.
     std::optional<PromiseEvaluator> evaluator = {};
     std::vector<PlannedRow> rows = {};
+    std::map<std::string, std::size_t> rowBySymmetryKey = {};
     std::vector<PlannedRun> trials = {};
     std::size_t nextTrial = 0; ///< The index in `trials` of the next run to simulate. All earlier runs have finished.
     std::size_t completedRuns = 0;
@@ -117,9 +122,9 @@ struct Drill::State {
     std::vector<PlannedRow> candidatePairs() const;
     void planPairs();
     void advancePhase();
-    /// Returns a callback that prolongs the injected failures of `trial` while a tested guarantee is still undecided.
-    /// Returns an empty callback for the baseline run, which has no failures.
-    RunSimulator::ShouldExtend makeExtendCallback(const PlannedRun& trial) const;
+    /// Returns `trials`, followed by a copy of each for every row that it represents.
+    std::vector<PlannedRun> runsOfAllRows() const;
+    RunSimulator::EndConditions makeEndConditions(const PlannedRun& trial) const;
     /// Checks `result`, the outcome of a finished run, against the drill's guarantees (DrillPromise). Stores the
     /// verdicts in `trial`.
     void recordResult(PlannedRun& trial, const RunResult& result);
@@ -167,6 +172,13 @@ void Drill::State::prepare()
 void Drill::State::addRow(const std::vector<DrillFailure>& failures, RequestedPromises rowPromises)
 {
     assert(scenario && evaluator && !failures.empty());
+    if (failures.size() == 1 && !options.isExhaustive) {
+        const auto [first, isNew] = rowBySymmetryKey.try_emplace(
+            symmetryKeyOf(*scenario, evaluator->baseline(), failures.front()), rows.size());
+        if (!isNew)
+            return rows.push_back(
+                {.failures = failures, .promisesToCheck = rowPromises, .representative = first->second});
+    }
     for (DrillRun& run : planRuns(*scenario, *evaluator, failures, options.isBrief))
         trials.push_back({.row = rows.size(), .run = std::move(run), .promisesToCheck = rowPromises});
     if (const auto truthful = rowPromises & DrillPromiseSet().set(indexOf(DrillPromise::Truthful));
@@ -210,7 +222,7 @@ void Drill::State::planSingles()
 std::vector<PlannedRow> Drill::State::candidatePairs() const
 {
     std::vector<RequestedPromises> unbroken(rows.size(), requestedPromises());
-    for (const PlannedRun& trial : trials)
+    for (const PlannedRun& trial : runsOfAllRows())
         for (std::size_t i = 0; i < promises.size() && trial.results; ++i)
             if (hasAvoidableViolation(trial.results->at(i)))
                 unbroken[trial.row].reset(i);
@@ -256,16 +268,41 @@ void Drill::State::advancePhase()
     }
 }
 
-RunSimulator::ShouldExtend Drill::State::makeExtendCallback(const PlannedRun& trial) const
+std::vector<PlannedRun> Drill::State::runsOfAllRows() const
 {
+    std::vector<PlannedRun> out = trials;
+    for (std::size_t row = 0; row < rows.size(); ++row)
+        for (std::size_t i = 0; rows[row].representative && i < trials.size(); ++i)
+            if (trials[i].row == rows[row].representative) {
+                PlannedRun& copy = out.emplace_back(trials[i]);
+                copy.row = row;
+                copy.run.failures = rows[row].failures;
+            }
+    return out;
+}
+
+RunSimulator::EndConditions Drill::State::makeEndConditions(const PlannedRun& trial) const
+{
+    RunSimulator::EndConditions out;
     if (!evaluator)
-        return {};
-    return [this, rowPromises = trial.promisesToCheck](const DrillRun& run, const RunResult& result) {
+        return out;
+    out.onTime = [this, rowPromises = trial.promisesToCheck](const DrillRun& run, const RunResult& result) {
         const bool checksDelivery =
             rowPromises[indexOf(DrillPromise::Notified)] || rowPromises[indexOf(DrillPromise::InTime)];
-        return (checksDelivery && evaluator->isUndecided(DrillPromise::Notified, run, result)) ||
-            (rowPromises[indexOf(DrillPromise::Noticed)] && evaluator->isUndecided(DrillPromise::Noticed, run, result));
+        return !(checksDelivery && evaluator->isUndecided(DrillPromise::Notified, run, result)) &&
+            !(rowPromises[indexOf(DrillPromise::Noticed)] &&
+                evaluator->isUndecided(DrillPromise::Noticed, run, result));
     };
+    // A rolling restart has further restarts to come, and the restart of every Prometheus affects a long `for` late.
+    // What a paused server does when it goes on depends on how long it was paused.
+    const auto& failures = trial.run.failures;
+    const auto includes = [&](DrillFailure::Kind kind) {
+        return std::ranges::contains(failures, kind, &DrillFailure::kind);
+    };
+    if (!options.isExhaustive && !restartsEveryPrometheus(scenario->cluster, failures) &&
+        !includes(DrillFailure::Kind::RollingRestart) && !includes(DrillFailure::Kind::Pause))
+        out.early = [this](const DrillRun& run, const RunResult& result) { return evaluator->isClean(run, result); };
+    return out;
 }
 
 void Drill::State::recordResult(PlannedRun& trial, const RunResult& result)
@@ -296,7 +333,7 @@ void Drill::State::playStep()
         phase = Phase::Done;
         return;
     }
-    const auto result = player->advance(trials[nextTrial].run, makeExtendCallback(trials[nextTrial]));
+    const auto result = player->advance(trials[nextTrial].run, makeEndConditions(trials[nextTrial]));
     if (!result)
         return;
     recordResult(trials[nextTrial++], *result);
@@ -320,8 +357,8 @@ void Drill::State::playRemaining(const std::function<void()>& progress, const st
     const auto isAbandoned = [&] { return hasStopped.load(); };
     const auto finish = [&](RunSimulator& branchPlayer, std::size_t branch) {
         DrillRun run = batch[order[branch]].run;
-        const auto shouldExtend = makeExtendCallback(batch[order[branch]]);
-        while (!isAbandoned() && !branchPlayer.advance(run, shouldExtend)) { }
+        const auto conditions = makeEndConditions(batch[order[branch]]);
+        while (!isAbandoned() && !branchPlayer.advance(run, conditions)) { }
         return serializeRunResult(branchPlayer.result());
     };
     const auto onBranchDone = [&](std::size_t branch, const Result<std::string>& bytes) {
@@ -428,14 +465,15 @@ DrillReport Drill::report() const
             .part = failedPartOf(state.scenario->cluster, row.failures),
             .failures = row.failures,
             .title = describeFailures(row.failures)});
-    for (const PlannedRun& trial : std::views::reverse(state.trials))
+    const auto plannedRuns = state.runsOfAllRows();
+    for (const PlannedRun& trial : std::views::reverse(plannedRuns))
         out.rows[trial.row].firstRun = trial.run;
     out.isComplete = state.phase == State::Phase::Done && out.runsDone == out.runs && state.failedRuns.empty();
     if (state.evaluator) {
         const Scenario& scenario = *state.scenario;
         out.assumptions.insert(out.assumptions.begin(), scenario.assumptions.begin(), scenario.assumptions.end());
         out.notTested = scenario.notTested;
-        addFindings(scenario, state.trials, out);
+        addFindings(scenario, plannedRuns, out);
         if (const bool hasHeartbeat = state.evaluator->hasHeartbeat();
             hasHeartbeat || state.requestedPromises()[indexOf(DrillPromise::Noticed)])
             out.hasHeartbeat = hasHeartbeat;
@@ -448,6 +486,9 @@ DrillReport Drill::report() const
                 .losesAllAlerts = true};
         } else {
             addPlanNotes(scenario, *state.evaluator, out);
+            if (!state.options.isExhaustive)
+                out.assumptions.push_back(I18n::tr("A failure ends earlier if it can no longer break a promise. Of "
+                                                   "failures that hit equal replicas, only one is simulated."));
         }
     }
     state.reportUntried(out);

@@ -43,6 +43,10 @@ struct DrillOptions {
     /// afterwards.
     bool isBrief = false;
     bool hasOnlyTypicalFailures = false; ///< Leaves out the failures for which isTypicalFailure() is false.
+    /// If true, each failure is simulated for its whole duration. Otherwise, one failure represents those that differ
+    /// only in the replica (symmetry.h), and a failure ends once it can no longer break a promise. The steps of a lab
+    /// need true, because their recorded runs depend on the drill's duration.
+    bool isExhaustive = false;
     /// Splits the drill's failures into `shards` parts, of which only part `shard` (1-based) is run. If pairs of
     /// failures are tried, every part also runs all single failures.
     std::size_t shard = 1, shards = 1;

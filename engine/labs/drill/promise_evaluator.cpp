@@ -340,6 +340,17 @@ PromiseResults PromiseEvaluator::evaluate(const DrillRun& run, const RunResult& 
     return out;
 }
 
+bool PromiseEvaluator::isClean(const DrillRun& run, const RunResult& result) const
+{
+    const auto cannotBeNoticed = [&](const DrillFailure& failure) {
+        return isUndetectable(m_scenario.cluster, failure);
+    };
+    const PromiseResults results = evaluate(run, result);
+    return std::ranges::all_of(results, [](const PromiseResult& promise) { return promise.violations.empty(); }) &&
+        !std::ranges::contains(result.notifications, std::string(), &DrillNotification::receiverNode) &&
+        (results[indexOf(DrillPromise::Noticed)].isEvaluated || std::ranges::all_of(run.failures, cannotBeNoticed));
+}
+
 bool PromiseEvaluator::isUndecided(DrillPromise promise, const DrillRun& run, const RunResult& result) const
 {
     if (promise != DrillPromise::Notified && promise != DrillPromise::Noticed)

@@ -74,6 +74,9 @@ public:
     /// an alert about the injected failure could still be delivered in time.
     bool isUndecided(DrillPromise promise, const DrillRun& run, const RunResult& result) const;
 
+    /// Returns true if `run` keeps every promise, has had no failed notification, and was noticed if it can be.
+    bool isClean(const DrillRun& run, const RunResult& result) const;
+
     const RunResult& baseline() const { return m_baseline; }
     /// Returns the first notification of each test alert at each of its receivers in the baseline run.
     const std::vector<DrillNotification>& expectedNotifications() const { return m_expectedNotifications; }

@@ -1,6 +1,7 @@
 #include "drill/representative_targets.h"
 
-#include "settings/alert_condition.h"
+#include "promql/ast.h"
+#include "promql/engine.h"
 
 #include <algorithm>
 #include <map>
@@ -26,17 +27,27 @@ public:
         }
         for (const ServerInventory::Alertmanager& server : servers.alertmanagers) {
             server.route->walk([&](const alertmanager::Route& route) { addMatchers(route.matchers()); });
-            for (const alertmanager::InhibitRuleConfig& rule : server.config.inhibitRules)
+            for (const alertmanager::InhibitRuleConfig& rule : server.config.inhibitRules) {
+                addMatchers(rule.allSourceMatchers());
                 addMatchers(rule.allTargetMatchers());
+            }
         }
     }
 
+    /// Returns the labels that are read. One that only matchers read has their results as its value.
     model::Labels select(const model::Labels& labels) const
     {
         model::Labels out;
-        for (const auto& [name, value] : labels)
-            if (m_includesAll || m_names.contains(name) || m_templates.find(name) != std::string::npos)
+        for (const auto& [name, value] : labels) {
+            if (m_includesAll || m_names.contains(name) || m_templates.contains(name)) {
                 out.set(name, value);
+            } else if (const auto matchers = m_matchers.find(name); matchers != m_matchers.end()) {
+                std::string results;
+                for (const auto& [text, matcher] : matchers->second)
+                    results += matcher.matches(value) ? '1' : '0';
+                out.set(name, results);
+            }
+        }
         return out;
     }
 
@@ -44,7 +55,7 @@ private:
     void addMatchers(const std::vector<model::Matcher>& matchers)
     {
         for (const model::Matcher& matcher : matchers)
-            m_names.insert(matcher.name());
+            m_matchers[matcher.name()].try_emplace(matcher.toString(), matcher);
     }
 
     void addRelabelling(const prometheus::RelabelConfigs& rules)
@@ -58,13 +69,16 @@ private:
 
     void addRule(const prometheus::RuleConfig& rule)
     {
-        addMatchers(deploy::AlertCondition(rule.expr).matchers());
+        if (const promql::ExprPtr expression = promql::parseOfAnyRelease(rule.expr))
+            for (const promql::VectorSelector* selector : promql::allSelectors(*expression))
+                addMatchers(selector->matchers);
         for (const auto& [name, text] : rule.labelTexts)
             if (text.find("{{") != std::string::npos)
                 m_templates += text;
     }
 
-    std::set<std::string, std::less<>> m_names;
+    std::map<std::string, std::map<std::string, model::Matcher>, std::less<>> m_matchers; ///< By label and text.
+    std::set<std::string, std::less<>> m_names; ///< The labels that a relabelling reads or writes.
     std::string m_templates; ///< The templates in the labels of rules, joined.
     bool m_includesAll = false;
 };
@@ -86,7 +100,8 @@ void markRepresentativeTargets(ServerInventory& servers)
             Instance& instance = instances[target.labels.get("instance")];
             instance.targets.push_back(&target);
             const bool hasLabelsOfFirst = target.labels == instance.targets.front()->labels;
-            instance.scrapes.emplace_back(server.name, target.job, target.programs, deciding.select(target.labels),
+            target.decidingLabels = deciding.select(target.labels);
+            instance.scrapes.emplace_back(server.name, target.job, target.programs, target.decidingLabels,
                 hasLabelsOfFirst, target.isDown, target.scrapeInterval, target.server, target.machine);
         }
     std::set<std::vector<Scrape>> classes;

@@ -71,9 +71,9 @@ private:
     {
         // The last three do not change any run.
         const auto& [simultaneousFailures, allowedDelay, seed, checkedPromises, kinds, targetNames, explicitFailures,
-            isBrief, hasOnlyTypicalFailures, shard, shards, timeBudget, cores, cache] = options;
+            isBrief, hasOnlyTypicalFailures, isExhaustive, shard, shards, timeBudget, cores, cache] = options;
         writeAll(simultaneousFailures, allowedDelay, seed, checkedPromises, kinds, targetNames, explicitFailures,
-            isBrief, hasOnlyTypicalFailures, shard, shards);
+            isBrief, hasOnlyTypicalFailures, isExhaustive, shard, shards);
     }
 
     std::string m_text;

@@ -132,7 +132,10 @@ void RunRecorder::onEvent(const Event& event)
             field::firing(event) > 0)
             m_result.notifications[found->second].firingNames = field::firingNames(event);
     } else if (event.kind == kind::alertFiring) {
-        if (field::labels(event).find(testLabel) == std::string::npos)
+        const std::string labels = field::labels(event);
+        if (const auto index = findTestAlertIndex(labels))
+            m_result.testFiringTimes[*index].try_emplace(event.node, at);
+        else if (labels.find(testLabel) == std::string::npos)
             m_result.lastFiredAt[field::alertName(event)] = at;
     } else if (event.kind == kind::silenceCreated) {
         m_result.silenceComments.push_back(field::comment(event));

@@ -40,9 +40,11 @@ struct RunResult {
     std::vector<DrillNotification> notifications;
     /// When each of the user's own alerts last started firing, by alert name.
     std::map<std::string, Duration> lastFiredAt;
+    /// When each test alert first fired, by its index and the server. serializeRunResult() leaves this out.
+    std::map<std::size_t, std::map<std::string, Duration>> testFiringTimes = {};
     std::vector<std::string> silenceComments; ///< Comments of the silences that an Alertmanager accepted.
-    /// `failureEnd` is when the injected failures ended, and `end` is when the run ended. Both are later than planned
-    /// if the run was extended.
+    /// `failureEnd` is when the injected failures ended, and `end` is when the run ended. Both differ from the plan
+    /// if the run was extended or shortened.
     Duration failureEnd{}, end{};
 };
 

@@ -1,5 +1,6 @@
 #include "drill/run_simulator.h"
 
+#include "alertmanager/server.h"
 #include "drill/scheduled_actions.h"
 
 #include <algorithm>
@@ -47,14 +48,48 @@ Status RunSimulator::runUnlessCancelled(const DrillRun& run, Duration time, cons
     return {};
 }
 
-bool RunSimulator::advance(DrillRun& run, const ShouldExtend& shouldExtend)
+bool RunSimulator::areAlertmanagersSettled()
 {
-    constexpr Duration slice = std::chrono::seconds{30}, extension = std::chrono::minutes{1};
+    const Time now = m_stage.now();
+    const auto isSettled = [&](const model::HeldAlert& alert) {
+        const bool isRefreshed = now - alert.expiry.start < alert.expiry.end - now;
+        return isRefreshed && !alert.isResolved && (alert.isSilenced || alert.hasLogEntry) &&
+            alert.phase < model::AlertPhase::PeerWait;
+    };
+    for (const lab::Fleet::NodeSlot& slot : m_stage.fleet().slots()) {
+        const auto held = slot.node
+            ? alertmanager::heldAlertsOf(*slot.node, SimulatedOptions().start, slot.skew, RunRecorder::notificationsMax)
+            : std::nullopt;
+        for (std::size_t i = 0; held && i < m_scenario.alerts.size(); ++i) {
+            const auto alert = std::ranges::find(*held, m_scenario.alerts[i].labels, &model::HeldAlert::labels);
+            if (alert == held->end() ? m_scenario.alerts[i].role != DrillTestAlert::Role::LongHold : !isSettled(*alert))
+                return false;
+        }
+    }
+    return true;
+}
+
+bool RunSimulator::advance(DrillRun& run, const EndConditions& conditions)
+{
+    constexpr Duration slice = std::chrono::seconds{30}, minute = std::chrono::minutes{1};
+    const auto moveEnd = [](DrillRun& moved, Duration offset) {
+        moved.failureEnd += offset;
+        moved.end += offset;
+    };
     const bool isBeforeFailureEnd = m_elapsed < run.failureEnd;
-    runUntil(run, std::min(m_elapsed + slice, isBeforeFailureEnd ? run.failureEnd : run.end));
-    if (isBeforeFailureEnd && m_elapsed == run.failureEnd && shouldExtend && shouldExtend(run, result())) {
-        run.failureEnd += extension;
-        run.end += extension;
+    // Counting the minutes back from the planned end keeps its place in the cycles of scrapes and resends.
+    const Duration checkpoint = conditions.early && isBeforeFailureEnd
+        ? run.failureEnd - (run.failureEnd - m_elapsed - Duration{1}) / minute * minute
+        : run.failureEnd;
+    runUntil(run, std::min(m_elapsed + slice, isBeforeFailureEnd ? checkpoint : run.end));
+    if (isBeforeFailureEnd && m_elapsed == run.failureEnd) {
+        if (conditions.onTime && !conditions.onTime(run, result()))
+            moveEnd(run, minute);
+    } else if (m_elapsed == checkpoint && m_elapsed > run.failureStart && areAlertmanagersSettled()) {
+        DrillRun shortened = run;
+        moveEnd(shortened, m_elapsed - run.failureEnd);
+        if (conditions.early(shortened, result()))
+            run = std::move(shortened);
     }
     m_recorder.result().failureEnd = run.failureEnd;
     m_recorder.result().end = run.end;

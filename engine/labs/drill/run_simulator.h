@@ -13,9 +13,13 @@ namespace halab::drill {
 
 class RunSimulator {
 public:
-    /// Callback that is called when the injected failures are due to end. Return true to keep them in place for one
-    /// more minute.
-    using ShouldExtend = std::function<bool(const DrillRun& run, const RunResult& result)>;
+    /// Returns true if the failures of `run` may end, given the result so far.
+    using EndCondition = std::function<bool(const DrillRun& run, const RunResult& result)>;
+    /// Decides how long the failures of a run last. An empty condition keeps the plan.
+    struct EndConditions {
+        EndCondition onTime = {}; ///< Asked when the failures are due to end. If it is false, they last another minute.
+        EndCondition early = {}; ///< Asked once a minute before that, if the Alertmanagers have nothing left to do.
+    };
 
     /// Starts the simulated cluster of `scenario`, which must outlive the simulator. `listener` receives every trace
     /// event.
@@ -27,13 +31,16 @@ public:
     void runUntil(const DrillRun& run, Duration time);
     /// Does the same, but returns an error as soon as `isCancelled` returns true. `isCancelled` may be empty.
     Status runUnlessCancelled(const DrillRun& run, Duration time, const std::function<bool()>& isCancelled);
-    /// Simulates up to 30 more seconds of `run`, and returns true once the run has ended. When the injected failures
-    /// are due to end, calls `shouldExtend`. If that returns true, both the failures and the run are extended by a
-    /// minute.
-    bool advance(DrillRun& run, const ShouldExtend& shouldExtend);
+    /// Simulates up to 30 more seconds of `run`, and returns true once the run has ended. `conditions` may move the end
+    /// of its failures, and with it the end of the run.
+    bool advance(DrillRun& run, const EndConditions& conditions);
     const RunResult& result() { return m_recorder.result(); }
 
 private:
+    /// Returns true if each Alertmanager that has a process keeps receiving each test alert, and has either silenced it
+    /// or logged its notification. Without a further failure, none of them then sends more than a reminder.
+    bool areAlertmanagersSettled();
+
     const Scenario& m_scenario;
     RunRecorder m_recorder;
     lab::HeadlessCluster m_stage; ///< The simulated cluster. Declared after m_recorder, which its listeners write to.

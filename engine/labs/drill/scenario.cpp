@@ -7,6 +7,7 @@
 #include "drill/failure_effects.h"
 #include "drill/idle_rules.h"
 #include "drill/idle_targets.h"
+#include "drill/symmetry.h"
 #include "drill/test_files.h"
 #include "drill/texts.h"
 #include "host/world.h"
@@ -306,6 +307,7 @@ Result<Scenario> buildScenario(DrillCluster cluster, std::uint64_t seed)
     out.unrelatedAlertmanagers = findUnrelatedAlertmanagers(out.cluster, out.alerts.front().servers);
     const auto rulePaths = findRulePaths(*servers);
     addLongHoldAlerts(rulePaths, paths, out, rules);
+    out.interchangeableNodes = findInterchangeableNodes(out, *servers);
     for (const ServerInventory::Prometheus& server : servers->prometheus)
         removeIdleWork(server, rules, out);
     HALAB_TRY(installTestRules(out.cluster, *servers, rules));

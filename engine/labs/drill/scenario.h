@@ -12,6 +12,7 @@
 #include "model/labels.h"
 
 #include <cstdint>
+#include <map>
 #include <optional>
 #include <string>
 #include <vector>
@@ -76,6 +77,7 @@ struct Scenario {
     /// Scrape jobs for which service discovery finds no target in the simulation. In production, these jobs might
     /// monitor the servers. Empty if every server is already scraped.
     std::vector<std::string> jobsWithoutTargets = {};
+    std::map<std::string, std::string> interchangeableNodes = {}; ///< See findInterchangeableNodes().
     /// What the drill assumes and what it does not test, as sentences for the report.
     std::vector<std::string> assumptions = {}, notTested = {};
 };

@@ -23,6 +23,7 @@ struct ServerInventory {
         Duration scrapeInterval{};
         bool isDown = false;
         bool isRepresentative = false; ///< See markRepresentativeTargets().
+        model::Labels decidingLabels; ///< What rules, relabellings, routes and inhibitions can tell of its labels.
         /// The node name if the target is a Prometheus or Alertmanager of the cluster, otherwise empty.
         std::string server;
         std::string node, machine; ///< The node that answers the scrapes, and its machine. Each is empty if unknown.

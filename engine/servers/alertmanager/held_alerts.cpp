@@ -198,10 +198,10 @@ private:
 
 } // namespace
 
-model::HeldAlerts readHeldAlerts(const HeldAlertSources& sources)
+model::HeldAlerts readHeldAlerts(const HeldAlertSources& sources, std::size_t countMax)
 {
     auto alerts = sources.alerts.all();
-    const auto count = std::min(alerts.size(), model::heldAlertsMax);
+    const auto count = std::min(alerts.size(), countMax);
     std::ranges::partial_sort(alerts, alerts.begin() + std::ptrdiff_t(count), std::greater(),
         [now = sources.clock.now()](
             const AlertPtr& alert) { return std::pair(!alert->isResolvedAt(now), alert->startsAt.instant); });

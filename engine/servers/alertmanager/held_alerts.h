@@ -19,6 +19,6 @@ struct HeldAlertSources {
 };
 
 /// Returns the firing alerts and then the resolved ones, each with the latest startsAt first.
-model::HeldAlerts readHeldAlerts(const HeldAlertSources& sources);
+model::HeldAlerts readHeldAlerts(const HeldAlertSources& sources, std::size_t countMax);
 
 } // namespace halab::alertmanager

@@ -48,11 +48,11 @@ public:
     Status start() override;
     void stop(std::function<void()> done) override;
     Status reload() override;
-    model::HeldAlerts heldAlerts(Time steadyEpoch, Duration skew) const
+    model::HeldAlerts heldAlerts(Time steadyEpoch, Duration skew, std::size_t countMax) const
     {
         if (!m_generation)
             return {};
-        return readHeldAlerts({m_host.clock(), *m_alerts, *m_silences, *m_log, *m_generation, steadyEpoch, skew});
+        return readHeldAlerts({m_host.clock(), *m_alerts, *m_silences, *m_log, *m_generation, steadyEpoch, skew}, countMax);
     }
     void forgetAlerts()
     {
@@ -529,10 +529,10 @@ void AlertmanagerNode::stop(std::function<void()> done)
 
 } // namespace
 
-std::optional<model::HeldAlerts> heldAlertsOf(const Node& node, Time steadyEpoch, Duration skew)
+std::optional<model::HeldAlerts> heldAlertsOf(const Node& node, Time steadyEpoch, Duration skew, std::size_t countMax)
 {
     const auto* server = dynamic_cast<const AlertmanagerNode*>(&node);
-    return server ? std::optional(server->heldAlerts(steadyEpoch, skew)) : std::nullopt;
+    return server ? std::optional(server->heldAlerts(steadyEpoch, skew, countMax)) : std::nullopt;
 }
 
 bool forgetAlerts(Node& node)

@@ -16,7 +16,8 @@ std::unique_ptr<Node> makeServer(Host& host, Options options);
 
 /// Returns the status of the node's alerts without changing it, or std::nullopt if `node` is not from makeServer().
 /// `steadyEpoch` is the lab time at which Clock::elapsed() was zero, and `skew` the offset of the node's clock.
-std::optional<model::HeldAlerts> heldAlertsOf(const Node& node, Time steadyEpoch, Duration skew);
+std::optional<model::HeldAlerts> heldAlertsOf(
+    const Node& node, Time steadyEpoch, Duration skew, std::size_t countMax = model::heldAlertsMax);
 
 /// Makes the node drop its alerts, groups and notification log. It keeps its silences, peers and loaded configuration.
 /// Returns false if `node` is not from makeServer().

@@ -114,7 +114,7 @@ public:
         if (!m_simulator)
             m_simulator = std::make_unique<drill::RunSimulator>(m_scenarios.at(m_outcomes.size()));
         HALAB_TRY(m_simulator->startStatus());
-        if (!m_simulator->advance(m_finding.run, [](const drill::DrillRun&, const drill::RunResult&) { return false; }))
+        if (!m_simulator->advance(m_finding.run, {}))
             return std::nullopt;
         auto& outcome = m_outcomes.emplace_back();
         for (const auto& sent : m_simulator->result().notifications)

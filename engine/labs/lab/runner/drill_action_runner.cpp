@@ -25,7 +25,7 @@ constexpr auto drillStepInterval = std::chrono::milliseconds{10};
 /// guarantees to test. The lab loader has already validated these names.
 drill::DrillOptions drillOptionsOf(const DrillWish& request)
 {
-    drill::DrillOptions out;
+    drill::DrillOptions out{.isExhaustive = true};
     out.isBrief = true;
     out.cache = labDrillCache();
     for (const auto& name : request.failures)
