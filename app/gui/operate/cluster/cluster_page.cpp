@@ -23,9 +23,10 @@
 #include <QHBoxLayout>
 #include <QKeyEvent>
 #include <QLabel>
-#include <QProgressDialog>
+#include <QProgressBar>
 #include <QPushButton>
 #include <QScrollArea>
+#include <QTimer>
 #include <QVBoxLayout>
 
 #include <algorithm>
@@ -35,7 +36,39 @@ namespace halab::app {
 namespace {
 
 constexpr int recentClustersShownByDefault = 6;
-constexpr int openProgressDelayMs = 300; ///< Most deployments are read sooner, and get no dialog.
+
+/// Creates a card that appears in the middle of `window` if it still exists after a moment. Its button disables
+/// it, and then deletes it.
+/// Unlike a dialog, it leaves the focus where it is, so the duration of the work changes nothing else.
+QWidget* makeProgressCard(const QString& text, const QString& cancelText, QWidget* window)
+{
+    constexpr int delayMs = 300, widthMax = 360;
+    auto* card = new QFrame(window);
+    card->setObjectName(QStringLiteral("openProgress"));
+    card->setProperty("card", "true");
+    auto* bar = new QProgressBar(card);
+    bar->setRange(0, 0);
+    bar->setAccessibleName(text);
+    auto* cancel = new QPushButton(cancelText, card);
+    QObject::connect(cancel, &QPushButton::clicked, card, [card] { card->setEnabled(false); });
+    QObject::connect(cancel, &QPushButton::clicked, card, &QObject::deleteLater);
+    auto* label = new WrapLabel(card);
+    label->setText(text);
+    auto* column = new QVBoxLayout(card);
+    column->setContentsMargins(24, 18, 24, 18);
+    column->addWidget(label);
+    column->addWidget(bar);
+    column->addWidget(cancel, 0, Qt::AlignRight);
+    card->hide();
+    QTimer::singleShot(delayMs, card, [card, window] {
+        card->setFixedWidth(std::min(scaledToFont(widthMax), window->width()));
+        card->adjustSize();
+        card->move(window->rect().center() - card->rect().center());
+        card->show();
+        card->raise();
+    });
+    return card;
+}
 
 } // namespace
 
@@ -202,19 +235,13 @@ void ClusterPage::open(const QStringList& paths, const std::function<void()>& th
 
 void ClusterPage::readInBackground(const QStringList& paths, const std::function<void()>& then)
 {
-    delete m_openProgress; // The result of an earlier call is dropped with its dialog.
-    m_openProgress = new QProgressDialog(
-        tr("Reading %1…").arg(sanitizeLine(QFileInfo(paths.value(0)).fileName())), tr("Cancel"), 0, 0, window());
-    m_openProgress->setObjectName(QStringLiteral("openProgress"));
-    m_openProgress->findChild<QLabel*>()->setTextFormat(Qt::PlainText);
-    m_openProgress->setWindowModality(Qt::WindowModal);
-    m_openProgress->setMinimumDuration(openProgressDelayMs);
-    m_openProgress->setValue(0);
-    connect(m_openProgress, &QProgressDialog::canceled, m_openProgress, &QObject::deleteLater);
+    delete m_openProgress; // The result of an earlier call is dropped with its card.
+    m_openProgress = makeProgressCard(
+        tr("Reading %1…").arg(sanitizeLine(QFileInfo(paths.value(0)).fileName())), tr("Cancel"), window());
     runAsync(
         m_openProgress, [paths] { return clusterFromFiles(paths); },
         [this, paths, then](const Result<ClusterStart>& opened) {
-            const bool wasCanceled = m_openProgress->wasCanceled();
+            const bool wasCanceled = !m_openProgress->isEnabled();
             delete m_openProgress;
             if (wasCanceled)
                 return;

@@ -14,7 +14,6 @@ class QBoxLayout;
 class QFrame;
 class QGridLayout;
 class QLabel;
-class QProgressDialog;
 class QPushButton;
 class QScrollArea;
 class QToolButton;
@@ -84,7 +83,7 @@ private:
     QGridLayout* m_recentGrid = nullptr;
     QPushButton* m_showAllButton = nullptr; ///< reveals the older recent clusters
     QList<RecentCard*> m_recentCards;
-    QPointer<QProgressDialog> m_openProgress; ///< Exists while files are being read.
+    QPointer<QWidget> m_openProgress; ///< Exists while files are being read.
     QString m_lastFolder; ///< the initial folder of the file dialogs
     bool m_showsAllRecent = false;
 };
