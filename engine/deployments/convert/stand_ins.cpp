@@ -3,6 +3,7 @@
 #include "base/append_unique.h"
 #include "base/i18n.h"
 #include "base/text.h"
+#include "cluster/design/link_settings.h"
 #include "cluster/design/stand_in_nodes.h"
 #include "cluster/nodes/kinds.h"
 #include "convert/server_node.h"
@@ -102,6 +103,13 @@ std::vector<lab::NodeSpec> makeReceiverStandIns(const std::vector<lab::Notificat
     if (skipsTls)
         notes.emplace_back(I18n::tr("Stand-ins have no certificates, so nodes connect to them without TLS."));
     return out;
+}
+
+void addReceiverNames(const lab::NodeSpec& alertmanager, std::vector<lab::NotificationEndpoint>& services)
+{
+    const auto all = lab::notificationEndpointsOf(alertmanager, lab::mainConfigPathOf(alertmanager));
+    for (lab::NotificationEndpoint& service : services)
+        service.receivers = receiversOfHost(service.endpoint.host, all);
 }
 
 std::vector<lab::NodeSpec> makeTargetStandIns(

@@ -18,6 +18,9 @@ namespace halab::convert {
 std::vector<lab::NodeSpec> makeReceiverStandIns(const std::vector<lab::NotificationEndpoint>& services,
     StandInNaming naming, std::set<std::string>& taken, ClusterNotes& notes);
 
+/// Sets the receivers of `services`, whose URLs stand in files of the node `alertmanager`.
+void addReceiverNames(const lab::NodeSpec& alertmanager, std::vector<lab::NotificationEndpoint>& services);
+
 /// Creates a target node for each job. If there are too many jobs, the remaining ones share one node.
 std::vector<lab::NodeSpec> makeTargetStandIns(
     const std::map<std::string, std::vector<Endpoint>>& jobs, std::set<std::string>& taken, ClusterNotes& notes);

@@ -135,6 +135,8 @@ Status DeploymentTranslator::addServers()
             std::vector<lab::NotificationEndpoint> secretServices;
             if (node->kind != lab::NodeKind::Prometheus || !lab::prometheusReleaseOf(*node).skipsLegacyKeys)
                 secretServices = addStandInSecrets(*node);
+            if (kind == deploy::ServerKind::Alertmanager && m_standInNaming == StandInNaming::ByReceiver)
+                addReceiverNames(*node, secretServices);
             if (kind == deploy::ServerKind::Alertmanager)
                 addStandInTemplates(*server, *node, m_guesses);
             addInstances(*server, *node);
