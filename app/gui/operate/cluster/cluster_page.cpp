@@ -49,7 +49,7 @@ QWidget* makeProgressCard(const QString& text, const QString& cancelText, QWidge
     auto* bar = new QProgressBar(card);
     bar->setRange(0, 0);
     bar->setAccessibleName(text);
-    auto* cancel = new QPushButton(cancelText, card);
+    auto* cancel = new QPushButton(sanitizeLabel(cancelText), card);
     QObject::connect(cancel, &QPushButton::clicked, card, [card] { card->setEnabled(false); });
     QObject::connect(cancel, &QPushButton::clicked, card, &QObject::deleteLater);
     auto* label = new WrapLabel(card);
