@@ -4600,8 +4600,8 @@
         <translation>niemand</translation>
     </message>
     <message>
-        <source>A failure lasts at least 11 minutes, and a restart takes 10 s. An alert that is 15 minutes late counts as lost, and so does the news of a failure.</source>
-        <translation>Ein Ausfall dauert mindestens 11 Minuten, ein Neustart 10 s. Ein Alarm, der 15 Minuten zu spät ist, gilt als verloren, ebenso die Nachricht von einem Ausfall.</translation>
+        <source>A failure normally lasts 11 minutes, and a restart takes 10 s. An alert that is 15 minutes late counts as lost, and so does the news of a failure.</source>
+        <translation>Ein Ausfall dauert normalerweise 11 Minuten, ein Neustart 10 s. Ein Alarm, der 15 Minuten zu spät ist, gilt als verloren, ebenso die Nachricht von einem Ausfall.</translation>
     </message>
     <message>
         <source>Only your rules can tell of a failure. Other monitoring and the metrics of real targets are missing.</source>

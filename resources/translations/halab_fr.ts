@@ -4600,8 +4600,8 @@
         <translation>personne</translation>
     </message>
     <message>
-        <source>A failure lasts at least 11 minutes, and a restart takes 10 s. An alert that is 15 minutes late counts as lost, and so does the news of a failure.</source>
-        <translation>Une panne dure au moins 11 minutes, et un redémarrage 10 s. Une alerte en retard de 15 minutes compte comme perdue, tout comme l&apos;annonce d&apos;une panne.</translation>
+        <source>A failure normally lasts 11 minutes, and a restart takes 10 s. An alert that is 15 minutes late counts as lost, and so does the news of a failure.</source>
+        <translation>Une panne dure normalement 11 minutes, et un redémarrage 10 s. Une alerte en retard de 15 minutes compte comme perdue, tout comme l&apos;annonce d&apos;une panne.</translation>
     </message>
     <message>
         <source>Only your rules can tell of a failure. Other monitoring and the metrics of real targets are missing.</source>

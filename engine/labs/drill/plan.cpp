@@ -353,7 +353,7 @@ std::vector<DrillRun> planLongHoldRuns(
 void addPlanNotes(const Scenario& scenario, const PromiseEvaluator& evaluator, DrillReport& report)
 {
     report.assumptions.push_back(
-        I18n::tr("A failure lasts at least 11 minutes, and a restart takes 10 s. An alert that is "
+        I18n::tr("A failure normally lasts 11 minutes, and a restart takes 10 s. An alert that is "
                  "15 minutes late counts as lost, and so does the news of a failure."));
     report.assumptions.push_back(I18n::tr(
         "Only your rules can tell of a failure. Other monitoring and the metrics of real targets are missing."));
