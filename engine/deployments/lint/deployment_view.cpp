@@ -33,18 +33,26 @@ const JobIndex& DeploymentView::jobIndexOf(const deploy::PrometheusSetup& setup)
     return m_jobIndexes.try_emplace(&setup, setup).first->second;
 }
 
-const std::vector<deploy::TargetClass>& DeploymentView::knownTargetsOf(const deploy::DeployedServer& server) const
+const deploy::AlertEvaluator& DeploymentView::evaluatorOf(const deploy::DeployedServer& server) const
 {
     const deploy::PrometheusSetup& setup = *server.prometheus;
-    const auto [entry, isNew] = m_knownTargets.try_emplace(&server);
-    if (!isNew || !deploy::areTargetLabelsKnown(setup) || mayReceiveSamples(server))
-        return entry->second;
+    const auto [entry, isNew] = m_evaluators.try_emplace(&server);
+    auto& [evaluator, classes] = entry->second;
+    if (!isNew)
+        return evaluator;
+    evaluator = deploy::makeAlertEvaluator(setup);
+    if (!deploy::areTargetLabelsKnown(setup) || mayReceiveSamples(server))
+        return evaluator;
     std::vector<model::Matcher> matchers;
     for (const deploy::AlertRule& rule : setup.alerts)
         for (const auto& condition : deploy::AlertCondition::alternativesOf(expressionOf(rule)))
             std::ranges::copy(condition.matchers(), std::back_inserter(matchers));
     const auto targets = deploy::listStaticTargets(setup.jobs, false, m_addresses.makeServerLookup(server));
-    return entry->second = deploy::classifyTargets(targets, std::move(matchers));
+    classes = deploy::classifyTargets(targets, std::move(matchers));
+    for (const deploy::TargetClass& known : classes)
+        evaluator.targets.push_back(&known);
+    evaluator.areTargetsComplete = true;
+    return evaluator;
 }
 
 const promql::Expr* DeploymentView::expressionOf(const deploy::AlertRule& alert) const

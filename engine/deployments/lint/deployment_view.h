@@ -9,7 +9,7 @@
 #include "lint/job_index.h"
 #include "lint/network/address_resolver.h"
 #include "promql/ast.h"
-#include "settings/static_targets.h"
+#include "settings/alert_evaluator.h"
 
 #include <map>
 #include <optional>
@@ -42,9 +42,9 @@ public:
     /// function or a template.
     const promql::Expr* expressionOf(const deploy::AlertRule& alert) const;
     const JobIndex& jobIndexOf(const deploy::PrometheusSetup& setup) const;
-    /// Returns the targets of a Prometheus in classes that its rules treat alike. Returns an empty list if the files do
-    /// not show all sources of its series and their labels.
-    const std::vector<deploy::TargetClass>& knownTargetsOf(const deploy::DeployedServer& server) const;
+    /// Returns the evaluator of a Prometheus, without external labels. It has no targets if the files do not show all
+    /// sources of the server's series and their labels.
+    const deploy::AlertEvaluator& evaluatorOf(const deploy::DeployedServer& server) const;
     /// Returns the errors that the servers would report when loading their files.
     const std::vector<FileRejection>& fileRejections() const;
 
@@ -71,7 +71,9 @@ private:
     std::map<const deploy::DeployedServer*, std::size_t> m_groupIndexByServer;
     mutable std::map<std::string, promql::ExprPtr, std::less<>> m_expressions; ///< parse cache, by expression text
     mutable std::map<const deploy::PrometheusSetup*, JobIndex> m_jobIndexes;
-    mutable std::map<const deploy::DeployedServer*, std::vector<deploy::TargetClass>> m_knownTargets;
+    /// Each evaluator with the classes that its targets point to.
+    mutable std::map<const deploy::DeployedServer*, std::pair<deploy::AlertEvaluator, std::vector<deploy::TargetClass>>>
+        m_evaluators;
     /// The errors that the servers would report when loading their files. Computed on first use.
     mutable std::optional<std::vector<FileRejection>> m_fileRejections;
 };

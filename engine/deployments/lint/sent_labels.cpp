@@ -1,13 +1,11 @@
 #include "lint/sent_labels.h"
 
 #include "base/spelling.h"
-#include "lint/files/typos.h"
 #include "prometheus/rules/heartbeat.h"
-#include "settings/alert_labels.h"
-#include "settings/metric_sources.h"
 #include "settings/yaml_values.h"
 
 #include <algorithm>
+#include <span>
 
 namespace halab::lint {
 
@@ -15,74 +13,42 @@ namespace {
 
 using deploy::unknownLabelValue;
 
-/// Predicts the labels that the results of one server's rules have.
-class SeriesPredictor {
-public:
-    /// Only the labels in `names` are predicted.
-    SeriesPredictor(
-        const DeploymentView& view, const deploy::DeployedServer& server, const std::set<std::string>& names)
-        : m_setup(*server.prometheus)
-    {
-        constexpr std::size_t combinationsMax = 100'000;
-        for (const std::string& name : names)
-            if (!differsByOneTypo(name, "severity") && !differsByOneTypo(name, "alertname"))
-                m_unknownSeries.set(name, unknownLabelValue);
-        if (m_unknownSeries.empty())
-            return;
-        const auto& targets = view.knownTargetsOf(server);
-        for (std::size_t i = 0; i < targets.size() && targets.size() * m_setup.alerts.size() <= combinationsMax; ++i)
-            m_targets.push_back(&targets[i]);
-    }
+/// The limit on the product of rules and classes of targets. Beyond it, the labels of targets count as unknown.
+constexpr std::size_t predictedAlertsMax = 100'000;
 
-    /// Returns at least one label set. A label that only the data could tell has the value `unknownLabelValue`.
-    std::set<model::Labels> predict(const promql::Expr* expression) const
-    {
-        if (m_targets.empty())
-            return {m_unknownSeries};
-        std::set<model::Labels> out;
-        for (const auto& condition : deploy::AlertCondition::alternativesOf(expression)) {
-            if (!condition.isExact() || deploy::readsRuleResults(m_setup, condition.metric()))
-                return {m_unknownSeries};
-            const auto sources = deploy::findMetricSources(m_targets, condition, false);
-            for (const deploy::MetricSource& source : sources)
-                out.insert(predictFor(condition, m_targets[source.index]->labels));
-            if (sources.empty()) // other rules report a selector without targets
-                out.insert(condition.retainedLabels(condition.seriesOf({}, m_unknownSeries)));
-        }
-        return out;
-    }
-
-private:
-    model::Labels predictFor(const deploy::AlertCondition& condition, const model::Labels& target) const
-    {
-        // Prometheus writes `up` itself. Any other metric may bring labels of its own.
-        model::Labels series =
-                          condition.seriesOf(target, condition.metric() == "up" ? model::Labels() : m_unknownSeries),
-                      out;
-        series.set("instance", unknownLabelValue); // it differs within the class
-        for (const auto& label : m_unknownSeries)
-            out.set(label.first, series.get(label.first));
-        return condition.retainedLabels(out);
-    }
-
-    const deploy::PrometheusSetup& m_setup;
-    model::Labels m_unknownSeries;
-    std::vector<const deploy::TargetClass*> m_targets; ///< Empty if the files do not show all targets and labels.
-};
-
-/// Returns the labels of an alert before relabelling. Those with a template or a variable are unknown.
-model::Labels combineAlertLabels(
-    const deploy::PrometheusSetup& setup, const deploy::AlertRule& rule, const model::Labels& series)
+std::string knownPartOf(const std::string& value)
 {
-    const auto knownPart = [](const std::string& value) {
-        return deploy::isTemplate(value) || value.contains('$') ? std::string(unknownLabelValue) : value;
-    };
-    deploy::AlertLabelSources sources{.alertName = knownPart(rule.name.value), .series = series};
-    for (const auto& [name, label] : setup.externalLabels)
-        sources.externalLabels.set(name, knownPart(label.value));
-    for (const auto& [name, value] : rule.labels)
-        sources.ruleLabels.emplace_back(name, knownPart(value));
-    return deploy::makeAlertLabels(sources);
+    return deploy::isTemplate(value) || value.contains('$') ? std::string(unknownLabelValue) : value;
+}
+
+/// Returns the labels in `names` that the results of `expression` have, at least once. A label that only the data could
+/// tell has the value `unknownLabelValue`.
+std::set<model::Labels> predictSeries(
+    const deploy::AlertEvaluator& evaluator, const promql::Expr* expression, const std::set<std::string>& names)
+{
+    model::Labels unknown;
+    for (const std::string& name : names)
+        unknown.set(name, unknownLabelValue);
+    if (evaluator.targets.empty() || names.empty())
+        return {unknown};
+    std::set<model::Labels> out;
+    for (const auto& condition : deploy::AlertCondition::alternativesOf(expression)) {
+        if (!condition.selectsSeries() || !evaluator.isExact(condition))
+            return {unknown};
+        auto found = evaluator.findSeries(condition);
+        if (found.empty()) // Other rules report a selector without targets.
+            found.push_back({.labels = condition.resultOf({})});
+        for (const deploy::FiringSeries& series : found) {
+            // Prometheus writes `up` itself. Any other metric may bring labels of its own.
+            const bool isComplete = series.targets != nullptr && condition.metric() == "up";
+            model::Labels labels = condition.retainedLabels(unknown);
+            for (const std::string& name : names)
+                if ((isComplete || series.labels.has(name)) && (name != "instance" || series.targets == nullptr))
+                    labels.set(name, series.labels.get(name));
+            out.insert(std::move(labels));
+        }
+    }
+    return out;
 }
 
 } // namespace
@@ -107,31 +73,44 @@ std::vector<PredictedAlert> predictAlerts(const DeploymentView& view, const depl
     const deploy::AlertmanagerTargets& entry, std::set<std::string> names)
 {
     const deploy::PrometheusSetup& setup = *prometheus.prometheus;
-    auto relabelling = setup.alertRelabelling;
-    relabelling.insert(relabelling.end(), entry.alertRelabelling.begin(), entry.alertRelabelling.end());
-    for (const auto& rule : relabelling) {
+    deploy::AlertEvaluator evaluator = view.evaluatorOf(prometheus);
+    evaluator.setRelabellings(
+        setup.alertRelabelling, std::span(&entry, 1), &deploy::AlertmanagerTargets::alertRelabelling);
+    for (const auto& [name, label] : setup.externalLabels)
+        evaluator.externalLabels.set(name, knownPartOf(label.value));
+    if (evaluator.targets.size() * setup.alerts.size() > predictedAlertsMax)
+        evaluator.targets.clear();
+    for (const auto& rule : evaluator.relabellings.front()) {
         names.insert(rule.sourceLabels.begin(), rule.sourceLabels.end());
         if (rule.action == halab::prometheus::RelabelAction::KeepEqual ||
             rule.action == halab::prometheus::RelabelAction::DropEqual)
             names.insert(rule.targetLabel);
     }
-    const SeriesPredictor predictor(view, prometheus, names);
+    const bool isRelabellingKnown = setup.isAlertRelabellingKnown && entry.isAlertRelabellingKnown;
+    if (!isRelabellingKnown)
+        evaluator.relabellings.front().clear();
+    std::set<std::string> seriesNames = names;
+    std::erase_if(seriesNames, [](const std::string& name) {
+        return differsByOneTypo(name, "severity") || differsByOneTypo(name, "alertname");
+    });
     std::vector<PredictedAlert> out;
     for (const deploy::AlertRule& rule : setup.alerts) {
         const promql::Expr* expression = view.expressionOf(rule);
-        const bool isHeartbeat =
-            halab::prometheus::isHeartbeat(expression); // without targets, so without series labels
-        for (const model::Labels& series : isHeartbeat ? std::set{model::Labels()} : predictor.predict(expression)) {
-            PredictedAlert alert{.server = &prometheus,
+        const bool isHeartbeat = halab::prometheus::isHeartbeat(expression);
+        deploy::RuleLabels ruleLabels;
+        for (const auto& [name, value] : rule.labels)
+            ruleLabels.emplace_back(name, knownPartOf(value));
+        for (const model::Labels& series :
+            isHeartbeat ? std::set{model::Labels()} : predictSeries(evaluator, expression, seriesNames)) {
+            auto sent = evaluator.send(knownPartOf(rule.name.value), ruleLabels, series);
+            PredictedAlert& alert = out.emplace_back(PredictedAlert{.server = &prometheus,
                 .rule = &rule,
-                .labels = combineAlertLabels(setup, rule, series),
-                .isHeartbeat = isHeartbeat};
-            if (setup.isAlertRelabellingKnown && entry.isAlertRelabellingKnown)
-                alert.isDropped = !deploy::relabelAlert(alert.labels, relabelling);
-            else
+                .labels = sent.empty() ? model::Labels() : std::move(sent.front()),
+                .isHeartbeat = isHeartbeat,
+                .isDropped = sent.empty()});
+            if (!isRelabellingKnown)
                 for (const std::string& name : names)
                     alert.labels.set(name, unknownLabelValue);
-            out.push_back(std::move(alert));
         }
     }
     return out;

@@ -48,12 +48,6 @@ std::vector<VerdictProblem> listProblems(const DeploymentDrillResult& result)
     return out;
 }
 
-/// Returns true if `row` shows a lost page, or harm that the user could prevent.
-bool contradictsGreenVerdict(const drill::VerdictRow& row)
-{
-    return row.tone > VerdictTone::Good && (!row.isUnavoidable || row.effect >= drill::FailureEffect::SomePagesMissing);
-}
-
 std::string describeScope(const DeploymentDrillResult& result)
 {
     const drill::DrillReport& report = result.report;
@@ -101,7 +95,7 @@ drill::ClusterVerdict makeVerdict(const DeploymentDrillResult& result)
     if (report.outcome == drill::DrillReport::Outcome::Broken)
         out.tone = VerdictTone::Error;
     else if (report.outcome == drill::DrillReport::Outcome::NothingFound && report.isComplete)
-        out.tone = out.problems.empty() && std::ranges::none_of(out.rows, contradictsGreenVerdict)
+        out.tone = out.problems.empty() && std::ranges::none_of(out.rows, &drill::VerdictRow::isHarmful)
             ? VerdictTone::Good
             : VerdictTone::Warning;
     for (const VerdictProblem& problem : out.problems) {

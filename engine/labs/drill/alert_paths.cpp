@@ -5,8 +5,6 @@
 #include "drill/texts.h"
 #include "prometheus/rules/heartbeat.h"
 #include "promql/engine.h"
-#include "settings/alert_labels.h"
-#include "settings/metric_sources.h"
 
 #include <algorithm>
 #include <array>
@@ -55,13 +53,6 @@ std::vector<Sources> collectAlertingRules(const ServerInventory& servers)
     return out;
 }
 
-bool hasRecordingRule(const ServerInventory::Prometheus& server, const std::string& metric)
-{
-    return std::ranges::any_of(server.groups, [&](const prometheus::RuleGroupConfig& group) {
-        return std::ranges::find(group.rules, metric, &prometheus::RuleConfig::record) != group.rules.end();
-    });
-}
-
 /// Returns true if the server would ingest the condition's metric from `target`.
 bool storesMetric(const ServerInventory::Prometheus& server, const ServerInventory::Target& target,
     const deploy::AlertCondition& condition)
@@ -91,18 +82,14 @@ bool dependsOnOneExporter(const AlertSource& source, const ServerInventory::Targ
 /// Groups the representative targets that likely have the metric of an alerting rule by their `instance` label. `rule`
 /// holds the rule's copies on the Prometheus servers. Each returned group has one AlertSource per Prometheus that
 /// scrapes the instance. `wantsServers` selects either the targets that are servers of the cluster, or the others.
-std::vector<Sources> groupSourcesByInstance(const Sources& rule, bool isRecorded, bool wantsServers)
+std::vector<Sources> groupSourcesByInstance(const Sources& rule, bool wantsServers)
 {
     std::map<std::string_view, Sources> found;
     for (const AlertSource& source : rule) {
         const deploy::AlertCondition& condition = *source.condition;
-        std::vector<const ServerInventory::Target*> targets;
-        for (const ServerInventory::Target& target : source.server->targets)
-            if (target.isRepresentative)
-                targets.push_back(&target);
-        for (const deploy::MetricSource& match :
-            deploy::findMetricSources({targets.begin(), targets.end()}, condition, isRecorded)) {
-            const ServerInventory::Target& target = *targets[match.index];
+        for (const deploy::MetricSource& match : source.server->evaluator.findTargets(condition)) {
+            // NOLINTNEXTLINE(cppcoreguidelines-pro-type-static-cast-downcast): the evaluator has only such targets
+            const auto& target = static_cast<const ServerInventory::Target&>(*match.targets);
             if (!match.isLikely || target.server.empty() == wantsServers ||
                 !storesMetric(*source.server, target, condition))
                 continue;
@@ -151,18 +138,17 @@ RuleTargets findRuleTargets(Sources rule, const ServerInventory& servers)
     const deploy::AlertCondition condition = *rule.front().condition;
     const std::string& metric = condition.metric();
     const auto isRecording = [&](const ServerInventory::Prometheus& server) {
-        return !metric.empty() && hasRecordingRule(server, metric);
+        return server.evaluator.recordedMetrics.contains(metric);
     };
-    const bool isRecorded = std::ranges::any_of(servers.prometheus, isRecording);
-    if (isRecorded)
+    if (std::ranges::any_of(servers.prometheus, isRecording))
         std::erase_if(rule, [&](const AlertSource& source) { return !isRecording(*source.server); });
     if (rule.empty() || condition.readsServerMetric())
         return {.instances = rule.empty() ? std::vector<Sources>() : std::vector<Sources>(1, rule),
             .isSelfMonitoring = true};
-    auto matching = groupSourcesByInstance(rule, isRecorded, false);
+    auto matching = groupSourcesByInstance(rule, false);
     if (!matching.empty())
         return {.instances = std::move(matching)};
-    const auto serverInstances = groupSourcesByInstance(rule, isRecorded, true);
+    const auto serverInstances = groupSourcesByInstance(rule, true);
     const auto sizeOf = [](const Sources& sources) { return sources.size(); };
     if (!condition.selectsTargets() || serverInstances.empty())
         return {.instances = std::vector<Sources>(1, rule)};
@@ -174,22 +160,10 @@ RuleTargets findRuleTargets(Sources rule, const ServerInventory& servers)
 /// returns, and `source.sentLabels` to the labels sent to the Alertmanagers.
 void computeSentLabels(AlertSource& source, const model::Labels& extraLabels)
 {
-    const deploy::AlertCondition& condition = *source.condition;
-    const prometheus::Config& config = source.server->config;
-    source.series = condition.retainedLabels(
-        condition.seriesOf(source.target ? source.target->labels : model::Labels(), extraLabels));
-    model::Labels labels = deploy::makeAlertLabels({.alertName = source.rule->alert,
-        .ruleLabels = source.rule->labelTexts,
-        .series = source.series,
-        .externalLabels = config.global.externalLabels,
-        .release = source.server->release});
-    labels.set(testLabel, "test");
-    labels.set(alertIndexLabel, "0");
-    if (!deploy::relabelAlert(labels, config.alertRelabelConfigs))
-        return;
-    for (const prometheus::AlertmanagerConfig& entry : config.alertmanagers)
-        if (model::Labels relabelled = labels; deploy::relabelAlert(relabelled, entry.alertRelabelConfigs))
-            source.sentLabels.push_back(std::move(relabelled));
+    source.series = source.condition->resultOf(source.target ? source.target->labels : model::Labels(), extraLabels);
+    deploy::RuleLabels labels = source.rule->labelTexts;
+    labels.insert(labels.end(), {{testLabel, "test"}, {alertIndexLabel, "0"}});
+    source.sentLabels = source.server->evaluator.send(source.rule->alert, labels, source.series);
 }
 
 /// Routes an alert with `labels` through the Alertmanager `server`. Adds the matching routes to `path`, except routes

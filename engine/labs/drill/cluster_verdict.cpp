@@ -81,10 +81,8 @@ VerdictRow judgeCell(const DrillReport& report, FailedPart part, DrillPromise pr
 /// that the user can act on. A lost page counts as the last, even if it is unavoidable.
 auto rankOfRow(const VerdictRow& row)
 {
-    const bool isHarmful =
-        row.tone > VerdictTone::Good && (!row.isUnavoidable || row.effect >= FailureEffect::SomePagesMissing);
     const FailureEffect effect = row.effect == FailureEffect::IntendedDuplicate ? FailureEffect::Duplicate : row.effect;
-    return std::tuple(isHarmful, row.effect == FailureEffect::NotJudged, effect, !row.isUnavoidable,
+    return std::tuple(row.isHarmful(), row.effect == FailureEffect::NotJudged, effect, !row.isUnavoidable,
         row.tone == VerdictTone::Unknown);
 }
 

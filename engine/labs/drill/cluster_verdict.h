@@ -39,6 +39,12 @@ struct VerdictRow {
     VerdictTone tone = VerdictTone::Unknown; ///< VerdictTone::Unknown beside an effect means that it is in doubt.
     bool isUnavoidable = false; ///< True if no configuration and no further machine prevents the effect.
     Duration noticedAfter{}; ///< The longest time until somebody learns of the failure. Zero if that is not known.
+
+    /// Returns true for a lost page, and for harm that the user could prevent. No green verdict has such a row.
+    bool isHarmful() const
+    {
+        return tone > VerdictTone::Good && (!isUnavoidable || effect >= FailureEffect::SomePagesMissing);
+    }
 };
 
 /// One or more findings with the same cause.

@@ -46,10 +46,17 @@ Result<ServerInventory::Prometheus> readPrometheus(const lab::NodeSpec& node, Ho
     model::Labels& external = config->global.externalLabels;
     if (release.expandsExternalLabels || options->hasFeature("expand-external-labels"))
         external = prometheus::expandExternalLabels(external, environment, host.trace());
+    deploy::AlertEvaluator evaluator{.externalLabels = external, .release = &release};
+    evaluator.setRelabellings(
+        config->alertRelabelConfigs, config->alertmanagers, &prometheus::AlertmanagerConfig::alertRelabelConfigs);
+    for (const prometheus::RuleGroupConfig& group : *groups)
+        for (const prometheus::RuleConfig& rule : group.rules)
+            if (!rule.record.empty())
+                evaluator.recordedMetrics.insert(rule.record);
     return ServerInventory::Prometheus{.name = node.name,
         .configFile = options->configFile,
         .config = std::move(*config),
-        .release = &release,
+        .evaluator = std::move(evaluator),
         .groups = std::move(*groups)};
 }
 
@@ -150,6 +157,10 @@ Result<ServerInventory> inspectServers(const DrillCluster& cluster, std::uint64_
             server.metricNames.insert((*names)["data"].at(i).text());
     }
     markRepresentativeTargets(out);
+    for (ServerInventory::Prometheus& server : out.prometheus)
+        for (const ServerInventory::Target& target : server.targets)
+            if (target.isRepresentative)
+                server.evaluator.targets.push_back(&target);
     return out;
 }
 

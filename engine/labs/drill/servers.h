@@ -7,7 +7,7 @@
 #include "drill/failure.h"
 #include "prometheus/config/config.h"
 #include "prometheus/config/rule_file.h"
-#include "settings/static_targets.h"
+#include "settings/alert_evaluator.h"
 
 #include <memory>
 #include <set>
@@ -31,7 +31,7 @@ struct ServerInventory {
     struct Prometheus {
         std::string name, configFile;
         prometheus::Config config; ///< The parsed configuration, with the variables in its external labels expanded.
-        const prometheus::Traits* release = nullptr;
+        deploy::AlertEvaluator evaluator; ///< Its targets point to the representative ones in `targets`.
         std::vector<prometheus::RuleGroupConfig> groups = {};
         std::vector<Target> targets = {};
         /// True if this Prometheus uses service discovery for Alertmanagers and finds none.

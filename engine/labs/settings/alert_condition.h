@@ -40,6 +40,11 @@ public:
     /// Returns the labels of an example series from a scrape target with the labels `target`. Missing labels are filled
     /// in from the equality matchers of the alert's PromQL selector, and then from `extraLabels`.
     model::Labels seriesOf(const model::Labels& target, const model::Labels& extraLabels) const;
+    /// Returns the labels that the expression gives that series.
+    model::Labels resultOf(const model::Labels& target, const model::Labels& extraLabels = {}) const
+    {
+        return retainedLabels(seriesOf(target, extraLabels));
+    }
     /// Returns the labels of `series` that survive the expression's aggregations.
     model::Labels retainedLabels(const model::Labels& series) const;
 

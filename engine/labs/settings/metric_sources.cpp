@@ -68,33 +68,34 @@ std::vector<MetricSource> findMetricSources(
 {
     using enum MetricEvidence;
     const KnownExporter* owner = findExporterOfMetric(condition.metric());
-    std::vector<std::pair<std::size_t, MetricEvidence>> weighed;
+    std::vector<std::pair<const TargetClass*, MetricEvidence>> weighed;
     MetricEvidence best = None;
-    for (std::size_t i = 0; i < candidates.size(); ++i) {
-        if (!condition.mayMatchTarget(candidates[i]->labels))
+    for (const TargetClass* candidate : candidates) {
+        if (!condition.mayMatchTarget(candidate->labels))
             continue;
         MetricEvidence evidence = None;
-        for (const TargetProgram& program : candidates[i]->programs)
-            evidence = std::max(evidence, weighEvidence(program, candidates[i]->job, condition, owner, isRecorded));
+        for (const TargetProgram& program : candidate->programs)
+            evidence = std::max(evidence, weighEvidence(program, candidate->job, condition, owner, isRecorded));
         best = std::max(best, evidence);
         if (evidence != None)
-            weighed.emplace_back(i, evidence);
+            weighed.emplace_back(candidate, evidence);
     }
     std::vector<MetricSource> out;
-    for (const auto& [index, evidence] : weighed)
+    for (const auto& [targets, evidence] : weighed)
         if (evidence == best || evidence == Possible || best < Presumed)
-            out.push_back({.index = index, .isLikely = evidence >= Presumed || condition.selectsTargets()});
+            out.push_back({.targets = targets, .isLikely = evidence >= Presumed || condition.selectsTargets()});
     return out;
 }
 
-const KnownExporter* findMissingExporter(const std::vector<TargetClass>& targets, const AlertCondition& condition)
+const KnownExporter* findMissingExporter(
+    const std::vector<const TargetClass*>& targets, const AlertCondition& condition)
 {
     const KnownExporter* owner = findExporterOfMetric(condition.metric());
-    const auto lacksMetric = [&](const TargetClass& candidate) {
-        return !condition.mayMatchTarget(candidate.labels) ||
-            std::ranges::all_of(candidate.programs, [&](const TargetProgram& program) {
+    const auto lacksMetric = [&](const TargetClass* candidate) {
+        return !condition.mayMatchTarget(candidate->labels) ||
+            std::ranges::all_of(candidate->programs, [&](const TargetProgram& program) {
                 return program.isKnown() &&
-                    weighEvidence(program, candidate.job, condition, owner, false) == MetricEvidence::None;
+                    weighEvidence(program, candidate->job, condition, owner, false) == MetricEvidence::None;
             });
     };
     return owner != nullptr && !targets.empty() && std::ranges::all_of(targets, lacksMetric) ? owner : nullptr;

@@ -1,19 +1,17 @@
 #pragma once
 
-// Tells which targets have the metric that an alerting rule reads. A design's table, an export's documents,
-// `halab check` and the drill's test alerts all take the targets of a rule from here.
+// Tells which targets have the metric that an alerting rule reads, for alert_evaluator.h.
 
 #include "settings/alert_condition.h"
 #include "settings/static_targets.h"
 
-#include <cstddef>
 #include <vector>
 
 namespace halab::deploy {
 
 /// Targets for which a rule can fire.
 struct MetricSource {
-    std::size_t index = 0; ///< Into the candidates.
+    const TargetClass* targets = nullptr;
     bool isLikely = true; ///< False if nothing suggests that they have the rule's metric.
 };
 
@@ -23,6 +21,7 @@ std::vector<MetricSource> findMetricSources(
 
 /// Returns the known exporter that has the condition's metric if none of `targets` can be that exporter, or else
 /// nullptr. A target whose program is unknown may be any exporter.
-const KnownExporter* findMissingExporter(const std::vector<TargetClass>& targets, const AlertCondition& condition);
+const KnownExporter* findMissingExporter(
+    const std::vector<const TargetClass*>& targets, const AlertCondition& condition);
 
 } // namespace halab::deploy

@@ -115,11 +115,4 @@ bool areTargetLabelsKnown(const PrometheusSetup& setup)
     });
 }
 
-bool readsRuleResults(const PrometheusSetup& setup, const std::string& metric)
-{
-    const auto next = setup.recordingRules.lower_bound(metric + " = ");
-    return metric.empty() || metric.starts_with("ALERTS") || metric.find(':') != std::string::npos ||
-        (next != setup.recordingRules.end() && next->starts_with(metric + " = "));
-}
-
 } // namespace halab::deploy

@@ -59,7 +59,4 @@ std::vector<TargetClass> classifyTargets(
 /// Returns true if all scraped series come from static targets, and keep the labels that the files give these.
 bool areTargetLabelsKnown(const PrometheusSetup& setup);
 
-/// Returns true if a selector for `metric` may find series that a rule has written, whose labels are not a target's.
-bool readsRuleResults(const PrometheusSetup& setup, const std::string& metric);
-
 } // namespace halab::deploy

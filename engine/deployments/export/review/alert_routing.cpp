@@ -3,10 +3,10 @@
 #include "base/append_unique.h"
 #include "export/review/alerting_setup.h"
 #include "promql/engine.h"
-#include "settings/metric_sources.h"
 
 #include <algorithm>
 #include <map>
+#include <ranges>
 #include <utility>
 
 namespace halab::exports {
@@ -26,11 +26,10 @@ const deploy::DeployedRoute* findFallbackRoute(const deploy::DeployedRoute& root
         : nullptr;
 }
 
-/// A class of targets for which a rule can fire.
-struct RuleTargets {
-    std::size_t index = 0; ///< Into AlertRouting::targets.
-    bool isLikely = true;
-    std::vector<const AlertSender*> senders = {}; ///< The servers that scrape them and have the rule.
+/// An alert that is not routed yet.
+struct FiredAlert {
+    RoutedAlert alert;
+    std::vector<const AlertSender*> senders = {};
 };
 
 class RoutingEvaluator {
@@ -54,6 +53,11 @@ public:
         for (const AlertSender& sender : m_setup.senders()) {
             addTargets(sender, deploy::classifyTargets(sender.targets, matchers));
             addTargets(sender, sender.discoveredTargets);
+        }
+        for (const AlertSender& sender : m_setup.senders()) {
+            deploy::AlertEvaluator& evaluator = m_evaluators[&sender] = sender.evaluator;
+            for (const std::size_t index : m_classesBySender[&sender])
+                evaluator.targets.push_back(&m_out.targets[index]);
         }
         const std::size_t classesMax = routedAlertsMax / std::clamp<std::size_t>(rules.size(), 1, routedAlertsMax);
         std::map<std::string, std::size_t> indexByName;
@@ -129,15 +133,13 @@ private:
     {
         for (const deploy::TargetClass& targets : classes) {
             const auto [entry, isNew] = m_classByKey.try_emplace({targets.job, targets.labels}, m_out.targets.size());
-            if (isNew) {
+            if (isNew)
                 m_out.targets.push_back(targets);
-                m_sendersByClass.emplace_back();
-            }
             deploy::TargetClass& known = m_out.targets[entry->second];
             if (known.addresses != targets.addresses)
                 for (const std::string& address : targets.addresses)
                     appendUnique(known.addresses, address);
-            m_sendersByClass[entry->second].insert(&sender);
+            m_classesBySender[&sender].insert(entry->second);
             for (const deploy::TargetProgram& program : targets.programs) {
                 known.programs.insert(program);
                 if (!program.isKnown() && !program.isDiscovered)
@@ -146,29 +148,39 @@ private:
         }
     }
 
-    std::vector<RuleTargets> findTargetsOf(
-        const DeployedRule& rule, const deploy::AlertCondition& condition, bool isRecorded) const
+    /// Returns the alerts of all servers that have `rule`, in the order of their targets.
+    std::vector<FiredAlert> fire(const DeployedRule& rule, const deploy::AlertCondition& condition) const
     {
-        std::vector<const deploy::TargetClass*> candidates;
-        for (std::size_t i = 0; i < m_out.targets.size() && !condition.firesWithoutSeries(); ++i)
-            if (std::ranges::any_of(
-                    rule.senders, [&](const AlertSender* sender) { return m_sendersByClass[i].contains(sender); }))
-                candidates.push_back(&m_out.targets[i]);
-        std::vector<RuleTargets> out;
-        for (const deploy::MetricSource& source : deploy::findMetricSources(candidates, condition, isRecorded)) {
-            const auto index = static_cast<std::size_t>(candidates[source.index] - m_out.targets.data());
-            out.push_back({.index = index, .isLikely = source.isLikely});
-            std::ranges::copy_if(rule.senders, std::back_inserter(out.back().senders),
-                [&](const AlertSender* sender) { return m_sendersByClass[index].contains(sender); });
-        }
+        std::map<const deploy::TargetClass*, FiredAlert> byTargets;
+        for (const AlertSender* sender : rule.senders)
+            for (deploy::FiringSeries& series : m_evaluators.at(sender).findSeries(condition)) {
+                FiredAlert& fired = byTargets[series.targets];
+                fired.alert = {
+                    .targets = std::nullopt, .isLikely = series.isLikely, .series = std::move(series.labels)};
+                if (series.targets != nullptr)
+                    fired.alert.targets = static_cast<std::size_t>(series.targets - m_out.targets.data());
+                fired.senders.push_back(sender);
+            }
+        if (byTargets.size() > 1)
+            byTargets.erase(nullptr);
+        if (byTargets.empty() && rule.isAdded) // The export also adds the targets of its rules.
+            return {{.alert = {.targets = std::nullopt, .series = condition.resultOf({})}, .senders = rule.senders}};
+        std::vector<FiredAlert> out;
+        std::ranges::move(std::views::values(byTargets), std::back_inserter(out));
         return out;
     }
 
     void addAlerts(
         const DeployedRule& rule, const deploy::AlertCondition& condition, std::size_t classesMax, RoutedRule& out)
     {
-        const auto add = [&](RoutedAlert alert, const model::Labels& target, const auto& senders) {
-            alert.series = condition.retainedLabels(condition.seriesOf(target, {}));
+        for (const AlertSender* sender : rule.senders)
+            out.isExact = out.isExact && sender->evaluator.isExact(condition);
+        auto fired = fire(rule, condition);
+        if (fired.size() > classesMax) {
+            fired = sampleAlerts(std::move(fired), classesMax);
+            out.isComplete = false;
+        }
+        for (auto& [alert, senders] : fired) {
             alert.delivery = m_setup.deliver(rule.text, senders, alert.series);
             for (const std::size_t route : alert.delivery.routes) {
                 alert.rows.push_back(m_routes[route].second);
@@ -176,35 +188,19 @@ private:
             }
             if (!alert.delivery.alerts.empty())
                 out.alerts.push_back(std::move(alert));
-        };
-        const bool isRecorded =
-            condition.selectsSeries() && std::ranges::any_of(rule.senders, [&](const AlertSender* sender) {
-                return deploy::readsRuleResults(*sender->server->prometheus, condition.metric());
-            });
-        out.isExact = out.isExact && !isRecorded && (condition.isExact() || !condition.selectsSeries());
-        auto found = findTargetsOf(rule, condition, isRecorded);
-        if (found.size() > classesMax) {
-            found = sampleTargets(std::move(found), classesMax);
-            out.isComplete = false;
         }
-        for (const RuleTargets& entry : found)
-            add({.targets = entry.index, .isLikely = entry.isLikely}, m_out.targets[entry.index].labels, entry.senders);
-        const bool needsTargets =
-            (condition.selectsTargets() || deploy::findMissingExporter(m_out.targets, condition) != nullptr) &&
-            !condition.firesWithoutSeries() && !isRecorded && !rule.isAdded;
-        if (found.empty() && !(needsTargets && std::ranges::all_of(rule.senders, &AlertSender::areTargetLabelsKnown)))
-            add({.targets = std::nullopt}, {}, rule.senders);
     }
 
-    /// Returns `count` of the classes. It begins with one for each job and each combination of routes' labels.
-    std::vector<RuleTargets> sampleTargets(std::vector<RuleTargets> found, std::size_t count)
+    /// Returns `count` of the alerts. It begins with one for each job and each combination of routes' labels.
+    std::vector<FiredAlert> sampleAlerts(std::vector<FiredAlert> found, std::size_t count)
     {
         if (m_rankByClass.empty()) {
             std::map<std::pair<std::string, std::string>, std::size_t> counts;
             for (const deploy::TargetClass& targets : m_out.targets)
                 m_rankByClass.push_back(counts[{targets.job, m_setup.routingKeyOf(targets.labels)}]++);
         }
-        std::ranges::stable_sort(found, {}, [&](const RuleTargets& targets) { return m_rankByClass[targets.index]; });
+        std::ranges::stable_sort(
+            found, {}, [&](const FiredAlert& fired) { return m_rankByClass[*fired.alert.targets]; });
         found.resize(count);
         return found;
     }
@@ -227,7 +223,7 @@ private:
                 for (const model::Labels& labels : alert.delivery.alerts)
                     if (model::matchesAll(row.matchers, labels))
                         return EarlierRoute;
-        if (!std::ranges::all_of(m_setup.senders(), &AlertSender::areTargetLabelsKnown))
+        if (!std::ranges::all_of(std::views::values(m_evaluators), &deploy::AlertEvaluator::areTargetsComplete))
             return MissingData;
         const auto namesUnknownJob = [&](const model::Matcher& matcher) {
             return matcher.name() == "job" &&
@@ -243,8 +239,9 @@ private:
     std::vector<std::pair<const deploy::DeployedRoute*, std::size_t>> m_routes;
     std::set<const deploy::DeployedRoute*> m_reached;
     std::map<std::pair<std::string, model::Labels>, std::size_t> m_classByKey; ///< By job and labels.
-    std::vector<std::set<const AlertSender*>> m_sendersByClass;
-    std::vector<std::size_t> m_rankByClass; ///< Filled by sampleTargets().
+    std::map<const AlertSender*, std::set<std::size_t>> m_classesBySender;
+    std::map<const AlertSender*, deploy::AlertEvaluator> m_evaluators; ///< With those classes as their targets.
+    std::vector<std::size_t> m_rankByClass; ///< Filled by sampleAlerts().
 };
 
 } // namespace

@@ -7,8 +7,6 @@
 #include "export/review/matcher_examples.h"
 #include "lint/network/address_resolver.h"
 #include "lint/server_facts.h"
-#include "settings/alert_condition.h"
-#include "settings/alert_labels.h"
 
 #include <algorithm>
 #include <memory>
@@ -45,7 +43,9 @@ AlertSender makeAlertSender(
     const deploy::DeployedServer& server, const ExportRelease& release, const lint::AddressResolver& resolver)
 {
     const prometheus::Traits& traits = prometheus::closestRelease(release.number());
-    AlertSender out{.server = &server, .release = &traits, .semantics = *traits.semantics};
+    AlertSender out{
+        .server = &server, .evaluator = deploy::makeAlertEvaluator(*server.prometheus), .semantics = *traits.semantics};
+    out.evaluator.release = &traits;
     const auto hasFeature = [&](std::string_view name) {
         return std::ranges::any_of(server.flagsNamed("enable-feature"),
             [&](const deploy::SourceValue* flag) { return std::ranges::contains(splitAt(flag->value, ','), name); });
@@ -59,31 +59,12 @@ AlertSender makeAlertSender(
             addSenderJobs(*file->document.root, out);
     out.targets = deploy::listStaticTargets(
         out.jobs, traits.addsDefaultPort && !hasFeature("no-default-scrape-port"), resolver.makeServerLookup(server));
-    out.areTargetLabelsKnown =
+    out.evaluator.areTargetsComplete =
         !out.targets.empty() && out.discoveredTargets.empty() && deploy::areTargetLabelsKnown(*server.prometheus);
     const auto expanded = lint::externalLabelsOf(server);
     for (const auto& [name, value] : server.prometheus->externalLabels)
-        out.externalLabels.set(name, expanded && expanded->contains(name) ? expanded->at(name) : value.value);
+        out.evaluator.externalLabels.set(name, expanded && expanded->contains(name) ? expanded->at(name) : value.value);
     return out;
-}
-
-/// Adds the alerts that `sender` posts for a result of `rule`: one for each entry of `alertmanagers` that keeps it.
-void addSentAlerts(
-    const AlertSender& sender, const RuleText& rule, const model::Labels& series, std::set<model::Labels>& out)
-{
-    const deploy::PrometheusSetup& setup = *sender.server->prometheus;
-    model::Labels alert = deploy::makeAlertLabels({.alertName = rule.name,
-        .ruleLabels = {rule.labels.begin(), rule.labels.end()},
-        .series = series,
-        .externalLabels = sender.externalLabels,
-        .release = sender.release});
-    if (!deploy::relabelAlert(alert, setup.alertRelabelling))
-        return;
-    if (setup.alertmanagers.empty()) // as a plain entry would send it
-        out.insert(alert);
-    for (const deploy::AlertmanagerTargets& entry : setup.alertmanagers)
-        if (model::Labels relabelled = alert; deploy::relabelAlert(relabelled, entry.alertRelabelling))
-            out.insert(std::move(relabelled));
 }
 
 void collectRouteExamples(
@@ -274,8 +255,10 @@ AlertDelivery AlertingSetup::deliver(
     const RuleText& rule, const std::vector<const AlertSender*>& senders, const model::Labels& series) const
 {
     AlertDelivery out{.areRoutesKnown = !m_routers.empty()};
+    const deploy::RuleLabels labels(rule.labels.begin(), rule.labels.end());
     for (const AlertSender* sender : senders)
-        addSentAlerts(*sender, rule, series, out.alerts);
+        for (model::Labels& alert : sender->evaluator.send(rule.name, labels, series))
+            out.alerts.insert(std::move(alert));
     std::size_t firstRoute = 0;
     for (const Router& router : m_routers) {
         route(router, firstRoute, out);
@@ -284,10 +267,6 @@ AlertDelivery AlertingSetup::deliver(
     return out;
 }
 
-model::Labels predictSeriesLabels(const RuleText& rule)
-{
-    const deploy::AlertCondition condition(rule.expression);
-    return condition.retainedLabels(condition.seriesOf({}, {}));
-}
+model::Labels predictSeriesLabels(const RuleText& rule) { return deploy::AlertCondition(rule.expression).resultOf({}); }
 
 } // namespace halab::exports

@@ -9,8 +9,7 @@
 #include "deploy/deployment.h"
 #include "export/releases.h"
 #include "export/review/alert_delivery.h"
-#include "prometheus/traits.h"
-#include "settings/static_targets.h"
+#include "settings/alert_evaluator.h"
 
 #include <map>
 #include <optional>
@@ -32,13 +31,11 @@ struct RuleText {
 /// A Prometheus, as far as it decides the labels of series and alerts.
 struct AlertSender {
     const deploy::DeployedServer* server = nullptr;
-    const prometheus::Traits* release = nullptr;
+    deploy::AlertEvaluator evaluator; ///< Without targets, because each user divides them into classes of its own.
     promql::Semantics semantics;
     std::vector<deploy::ScrapeJob> jobs = {};
     std::vector<deploy::StaticTarget> targets = {};
     std::vector<deploy::TargetClass> discoveredTargets = {}; ///< One class without addresses for each such job.
-    bool areTargetLabelsKnown = false; ///< See deploy::areTargetLabelsKnown().
-    model::Labels externalLabels = {};
 };
 
 struct DeployedRule {

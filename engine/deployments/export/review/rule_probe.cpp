@@ -130,7 +130,7 @@ std::vector<ExposedSeries> makeExposedSeries(const AlertSender& sender, const Ru
         if (series.target != nullptr)
             for (const auto& label : series.target->labels)
                 series.labels.remove(label.first);
-        if (sender.release->writesFloatBounds)
+        if (sender.evaluator.release->writesFloatBounds)
             respellBounds(series.labels, [](double number) { return goFormatG(number); });
         if (series.labels.has("le") || !series.labels.get(model::metricNameLabel).ends_with("_bucket")) {
             out.push_back(series);
@@ -243,7 +243,7 @@ private:
     std::optional<model::Labels> scrape(const ExposedSeries& exposed) const
     {
         model::Labels labels = exposed.labels;
-        if (m_sender.release->writesFloatBounds)
+        if (m_sender.evaluator.release->writesFloatBounds)
             respellBounds(labels, [](double number) { return exposition::openMetricsFloat(number); });
         if (exposed.target == nullptr)
             return labels;

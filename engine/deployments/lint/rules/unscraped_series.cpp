@@ -85,9 +85,10 @@ std::string explainMissingSeries(const DeploymentView& view, const deploy::Deplo
                 {alert.name.value});
             continue;
         }
-        const deploy::KnownExporter* exporter = deploy::readsRuleResults(*server.prometheus, selector->name)
+        const deploy::AlertEvaluator& evaluator = view.evaluatorOf(server);
+        const deploy::KnownExporter* exporter = evaluator.readsRuleResults(selector->name)
             ? nullptr
-            : deploy::findMissingExporter(view.knownTargetsOf(server), deploy::AlertCondition(*selector));
+            : deploy::findMissingExporter(evaluator.targets, deploy::AlertCondition(*selector));
         if (exporter == nullptr)
             return {};
         out = formatText(exporter->needsProbe
