@@ -36,8 +36,7 @@ halab_embed(halab_prometheus
 halab_module(servers/alertmanager DEPENDS halab::model halab::exposition halab::gotemplate halab::memberlist halab::redact
     HOT api/datetime api/models config/schema_read config/settings dispatch/ json/ notify/pipeline_run notify/stages/
         record_wire timeinterval/time_interval
-    COLD api/v1/ config/print config/read_time_interval gossip/tls_ notify/email notify/mail/ notify/smtp/
-        notify/integrations/[a-v]) # not the webhook
+    COLD api/v1/ config/print config/read_time_interval gossip/tls_)
 halab_embed(halab_alertmanager
     alertmanager/template/default/messages.tmpl alertmanager/template/default/later.tmpl
     alertmanager/template/default/email.tmpl)

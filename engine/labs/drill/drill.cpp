@@ -161,6 +161,8 @@ void Drill::State::prepare()
         phase = Phase::Done;
         return;
     }
+    if (options.isExhaustive)
+        built->readMetrics.clear();
     scenario = std::make_shared<const Scenario>(std::move(*built));
     if (options.cache)
         inputDigest = digestDrillInputs(cluster, options);

@@ -6,6 +6,7 @@
 
 #include <algorithm>
 #include <array>
+#include <ranges>
 #include <utility>
 #include <vector>
 
@@ -55,6 +56,30 @@ std::set<std::string> findIdleRules(const ServerInventory::Prometheus& server)
             if (idle.contains(name) && (!expression || mayHaveResult(*expression, metrics)))
                 metrics.insert(idle.extract(name));
     return idle;
+}
+
+std::set<std::string> findReadMetrics(const ServerInventory& servers)
+{
+    std::set<std::string> out{"up"};
+    for (const ServerInventory::Prometheus& server : servers.prometheus) {
+        if (std::ranges::any_of(
+                server.targets, [](const auto& target) { return target.isDown && !target.server.empty(); }))
+            return {};
+        for (const prometheus::RuleConfig& rule :
+            server.groups | std::views::transform(&prometheus::RuleGroupConfig::rules) | std::views::join)
+            if (const promql::ExprPtr expression = promql::parseOfAnyRelease(rule.expr))
+                for (const promql::VectorSelector* selector : promql::allSelectors(*expression)) {
+                    const std::string& name = selector->name;
+                    if (name.empty() || name.starts_with("scrape_"))
+                        return {};
+                    out.insert({name, name.substr(0, name.rfind('_'))}); // the family of a _bucket, _count or _sum
+                }
+        for (const prometheus::ScrapeConfig& job : server.config.scrapeConfigs)
+            if (std::ranges::contains(
+                    job.metricRelabelConfigs, model::metricNameLabel, &prometheus::RelabelConfig::targetLabel))
+                return {};
+    }
+    return out;
 }
 
 } // namespace halab::drill

@@ -2,6 +2,7 @@
 
 #include "alertmanager/server.h"
 #include "drill/scheduled_actions.h"
+#include "prometheus/server.h"
 
 #include <algorithm>
 
@@ -16,6 +17,16 @@ RunSimulator::RunSimulator(const Scenario& scenario, const Trace::Subscriber& li
     if (listener)
         m_stage.subscribe({}, listener);
     m_startStatus = m_stage.start();
+    hideUnreadMetrics();
+}
+
+void RunSimulator::hideUnreadMetrics()
+{
+    for (const lab::Fleet::NodeSlot& slot : m_stage.fleet().slots())
+        if (slot.node && !m_scenario.readMetrics.empty()) {
+            alertmanager::exposeOnlyMetrics(*slot.node, m_scenario.readMetrics);
+            prometheus::exposeOnlyMetrics(*slot.node, m_scenario.readMetrics);
+        }
 }
 
 void RunSimulator::runUntil(const DrillRun& run, Duration time)
@@ -32,6 +43,7 @@ void RunSimulator::runUntil(const DrillRun& run, Duration time)
             (void)m_stage.applyFault(action.command); // in a pair, the other failure may have done this already
         else
             m_stage.post(action.command.node, silencesPath, action.silenceJson);
+        hideUnreadMetrics();
     }
     advanceClockTo(time);
     m_elapsed = std::max(m_elapsed, time);

@@ -37,6 +37,8 @@ public:
     const RunResult& result() { return m_recorder.result(); }
 
 private:
+    /// Applies Scenario::readMetrics to the running servers.
+    void hideUnreadMetrics();
     /// Returns true if each Alertmanager that has a process keeps receiving each test alert, and has either silenced it
     /// or logged its notification. Without a further failure, none of them then sends more than a reminder.
     bool areAlertmanagersSettled();

@@ -308,6 +308,7 @@ Result<Scenario> buildScenario(DrillCluster cluster, std::uint64_t seed)
     const auto rulePaths = findRulePaths(*servers);
     addLongHoldAlerts(rulePaths, paths, out, rules);
     out.interchangeableNodes = findInterchangeableNodes(out, *servers);
+    out.readMetrics = findReadMetrics(*servers);
     for (const ServerInventory::Prometheus& server : servers->prometheus)
         removeIdleWork(server, rules, out);
     HALAB_TRY(installTestRules(out.cluster, *servers, rules));

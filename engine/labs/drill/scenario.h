@@ -14,6 +14,7 @@
 #include <cstdint>
 #include <map>
 #include <optional>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -78,6 +79,7 @@ struct Scenario {
     /// monitor the servers. Empty if every server is already scraped.
     std::vector<std::string> jobsWithoutTargets = {};
     std::map<std::string, std::string> interchangeableNodes = {}; ///< See findInterchangeableNodes().
+    std::set<std::string> readMetrics = {}; ///< See findReadMetrics(). Unless it is empty, servers expose only these.
     /// What the drill assumes and what it does not test, as sentences for the report.
     std::vector<std::string> assumptions = {}, notTested = {};
 };

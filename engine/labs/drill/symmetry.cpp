@@ -109,6 +109,12 @@ std::string symmetryKeyOf(const Scenario& scenario, const RunResult& baseline, c
     using enum DrillFailure::Kind;
     const bool isZone = failure.kind == ZoneOff || failure.kind == ZonePartition;
     const bool isPlace = isZone || failure.kind == MachineOff || failure.kind == MachinePartition;
+    const auto isOverLink = [&](const DrillNotification& notification) {
+        return notification.sender == failure.names.front() && notification.receiverNode == failure.names.back();
+    };
+    if (failure.kind == Cut && nodeNamed(scenario.cluster, failure.names.back())->kind == lab::NodeKind::Receiver &&
+        std::ranges::none_of(baseline.notifications, isOverLink))
+        return "cut of a link without traffic";
     std::multiset<std::string> sides;
     for (const std::string& name : failure.names)
         sides.insert(

@@ -48,6 +48,7 @@ public:
     Status start() override;
     void stop(std::function<void()> done) override;
     Status reload() override;
+    exposition::Registry& metrics() { return m_metrics; }
     model::HeldAlerts heldAlerts(Time steadyEpoch, Duration skew, std::size_t countMax) const
     {
         if (!m_generation)
@@ -533,6 +534,12 @@ std::optional<model::HeldAlerts> heldAlertsOf(const Node& node, Time steadyEpoch
 {
     const auto* server = dynamic_cast<const AlertmanagerNode*>(&node);
     return server ? std::optional(server->heldAlerts(steadyEpoch, skew, countMax)) : std::nullopt;
+}
+
+void exposeOnlyMetrics(Node& node, const std::set<std::string>& names)
+{
+    if (auto* server = dynamic_cast<AlertmanagerNode*>(&node))
+        server->metrics().exposeOnly(names);
 }
 
 bool forgetAlerts(Node& node)

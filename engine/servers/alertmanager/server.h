@@ -9,6 +9,8 @@
 
 #include <memory>
 #include <optional>
+#include <set>
+#include <string>
 
 namespace halab::alertmanager {
 
@@ -22,5 +24,8 @@ std::optional<model::HeldAlerts> heldAlertsOf(
 /// Makes the node drop its alerts, groups and notification log. It keeps its silences, peers and loaded configuration.
 /// Returns false if `node` is not from makeServer().
 bool forgetAlerts(Node& node);
+
+/// Limits /metrics to the families in `names`. Does nothing if `node` is not from makeServer().
+void exposeOnlyMetrics(Node& node, const std::set<std::string>& names);
 
 } // namespace halab::alertmanager

@@ -124,9 +124,11 @@ struct Registry::Family {
 /// sections whose values have changed, and copies the others from the previous text.
 class Registry::Page {
 public:
-    Page(const Families& families, Format format) : m_format(format)
+    Page(const Families& families, const std::set<std::string>& exposedNames, Format format) : m_format(format)
     {
         for (const auto& [name, family] : families) {
+            if (!exposedNames.empty() && !exposedNames.contains(name))
+                continue;
             if (!family->collectors.empty()) {
                 m_sections.push_back({.family = family.get(), .source = Collected{}});
                 continue;
@@ -290,10 +292,16 @@ void Registry::remove(std::string_view name, const LabelValues& values)
         m_page.reset();
 }
 
+void Registry::exposeOnly(const std::set<std::string>& names)
+{
+    m_exposedNames = names;
+    m_page.reset();
+}
+
 std::string Registry::write(Format format) const
 {
     if (!m_page || m_page->format() != format)
-        m_page = std::make_shared<Page>(m_families, format);
+        m_page = std::make_shared<Page>(m_families, m_exposedNames, format);
     const auto page = m_page; // a collector that adds a series resets the member
     return page->update();
 }

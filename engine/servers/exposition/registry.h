@@ -9,6 +9,7 @@
 #include <functional>
 #include <map>
 #include <memory>
+#include <set>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -90,6 +91,9 @@ public:
     /// Removes a series (e.g. of a member that left). References to it end here.
     void remove(std::string_view name, const LabelValues& values);
 
+    /// Leaves the families that are not in `names` out of the page.
+    void exposeOnly(const std::set<std::string>& names);
+
     /// The whole page. Only series that have changed since the last one are written anew.
     std::string write(Format format = Format::Text) const;
 
@@ -103,6 +107,7 @@ private:
     Metric& findOrAdd(std::map<LabelValues, Metric>& series, LabelValues key, const Arguments&... arguments);
 
     Families m_families;
+    std::set<std::string> m_exposedNames; ///< Empty if all families are exposed.
     mutable std::shared_ptr<Page> m_page; ///< Null if the set of series has changed since the last page.
 };
 

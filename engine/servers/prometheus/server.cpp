@@ -64,6 +64,7 @@ public:
     Status start() override;
     void stop(std::function<void()> done) override;
     Status reload() override;
+    exposition::Registry& metrics() { return m_metrics; }
     bool isDiscoveringTargets() const { return m_scrapeDiscovery.hasPendingChanges(); }
     Notifier& notifier() { return m_notifier; }
     const ScrapeManager& scrapes() const { return m_scrapes; }
@@ -643,6 +644,12 @@ bool injectAlert(Node& node, const std::map<std::string, std::string>& labels, T
         return false;
     server->notifier().send({{model::Labels::from({labels.begin(), labels.end()}), {}, startsAt, endsAt, {}, isResolved, 0}});
     return true;
+}
+
+void exposeOnlyMetrics(Node& node, const std::set<std::string>& names)
+{
+    if (auto* server = dynamic_cast<PrometheusNode*>(&node))
+        server->metrics().exposeOnly(names);
 }
 
 bool forgetAlerts(Node& node)

@@ -10,6 +10,8 @@
 #include <map>
 #include <memory>
 #include <optional>
+#include <set>
+#include <string>
 
 namespace halab::prometheus {
 
@@ -25,6 +27,9 @@ bool injectAlert(Node& node, const std::map<std::string, std::string>& labels, T
 
 /// Makes the node drop its pending, firing and resolved alerts. Returns false if `node` is not from makeServer().
 bool forgetAlerts(Node& node);
+
+/// Limits /metrics to the families in `names`. Does nothing if `node` is not from makeServer().
+void exposeOnlyMetrics(Node& node, const std::set<std::string>& names);
 
 /// Returns the status of the node's alerts without changing it, or std::nullopt if `node` is not from makeServer().
 /// `skew` is the offset of the node's clock.

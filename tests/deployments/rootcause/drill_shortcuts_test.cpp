@@ -2,6 +2,7 @@
 // an exhaustive one.
 
 #include "drill/symmetry.h"
+#include "rootcause/planted_flaws.h"
 #include "support/random_designs.h"
 #include "support/registry.h"
 #include "support/sweep.h"
@@ -76,6 +77,24 @@ private Q_SLOTS:
             QVERIFY(shortened.runs < exhaustive.runs);
         if (seed < soundDesignCount)
             QVERIFY(sumOfFirstRuns(shortened) < sumOfFirstRuns(exhaustive));
+    }
+
+    static void findsPlantedFlawsAsTheExhaustiveDrillDoes_data()
+    {
+        QTest::addColumn<int>("index");
+        const int count = int(ferry::mutations().size());
+        for (int index = isWholeSweep() ? 0 : count - 1; index < count; ++index)
+            QTest::addRow("%d", index) << index;
+    }
+    static void findsPlantedFlawsAsTheExhaustiveDrillDoes()
+    {
+        using namespace drill_shortcuts_test;
+        QFETCH(const int, index);
+        std::mt19937 random(static_cast<unsigned>(index));
+        const auto [platform, before, after] = ferry::instantiate(ferry::mutations().at(std::size_t(index)), random);
+        const auto files = ferry::changed(ferry::filesOf(platform), before, after);
+        const auto cluster = verdict::makeDrillInput(deploy::readDeployment(files)).value().cluster;
+        QCOMPARE(describeResults(runDrill(cluster, false)), describeResults(runDrill(cluster, true)));
     }
 
     static void onlyEqualServersAreInterchangeable_data()

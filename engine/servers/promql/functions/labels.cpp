@@ -15,7 +15,10 @@ Result<Block> labelReplace(BlockCall& call)
     const auto& source = call.text(3);
     const bool dotIsAll = call.semantics.dotMatchesNewline;
     const auto pattern = call.semantics.allowsQuotedNames ? normalizeNamedGroups(call.text(4)) : call.text(4);
-    const auto regex = Regex::compileAnchored(dotIsAll ? "(?s:" + pattern + ")" : pattern);
+    // A rule asks for the same expression at each evaluation, and compiling costs more than applying it.
+    thread_local Result<Regex> regex = Regex::compileAnchored("");
+    if (const std::string text = dotIsAll ? "(?s:" + pattern + ")" : pattern; !regex || regex->pattern() != text)
+        regex = Regex::compileAnchored(text);
     if (!regex)
         return fail(ErrorKind::InvalidInput, "invalid regular expression in label_replace(): " + call.text(4));
     if (!isLabelName(destination, call.semantics))
