@@ -30,6 +30,16 @@ private Q_SLOTS:
             "b_gauge 1.5\n");
     }
 
+    void exposesOnlyTheChosenFamilies()
+    {
+        Registry registry;
+        registry.gauge("a", "A.").set(1);
+        registry.gauge("b", "B.").set(2);
+        registry.exposeOnly({"b", "c"});
+        registry.gauge("d", "D.").set(3);
+        QCOMPARE(registry.write(), "# HELP b B.\n# TYPE b gauge\nb 2\n");
+    }
+
     void aSeriesIsDeclaredOnceAndKept()
     {
         Registry registry;
