@@ -1371,6 +1371,32 @@
         <source>Move route %1 to place %2</source>
         <translation>Route %1 an Stelle %2 verschieben</translation>
     </message>
+    <message>
+        <source>Add an inhibition</source>
+        <translation>Eine Unterdrückung hinzufügen</translation>
+    </message>
+    <message>
+        <source>New probe</source>
+        <translation>Neue Probe</translation>
+    </message>
+    <message>
+        <source>Probe: %1</source>
+        <translation>Probe: %1</translation>
+    </message>
+    <message>
+        <source>New inhibition</source>
+        <translation>Neue Unterdrückung</translation>
+    </message>
+    <message>
+        <source>Inhibition: %1</source>
+        <translation>Unterdrückung: %1</translation>
+    </message>
+    <message>
+        <source>This also removes:
+%1</source>
+        <translation>Damit entfällt auch:
+%1</translation>
+    </message>
 </context>
 <context>
     <name>FaultMenu</name>
@@ -10417,10 +10443,6 @@
         <translation>%1 ist eine Eingabe, daher kann die Ausgabe sie nicht ersetzen. Wähle einen anderen Namen.</translation>
     </message>
     <message>
-        <source>Kept the files that only you have changed. Your changes were not checked:</source>
-        <translation>Dateien, die nur du geändert hast, bleiben erhalten. Deine Änderungen wurden nicht geprüft:</translation>
-    </message>
-    <message>
         <source>Replaced files that may have had your changes. Copy them from these backups:</source>
         <translation>Ersetzte Dateien enthielten vielleicht deine Änderungen. Kopiere sie aus diesen Sicherungen:</translation>
     </message>
@@ -11629,10 +11651,6 @@
         <translation>Ein Job kann hier %1 Adressen haben.</translation>
     </message>
     <message>
-        <source>Write each address as host:port. The scheme and the path have fields of their own.</source>
-        <translation>Schreib jede Adresse als host:port. Schema und Pfad haben eigene Felder.</translation>
-    </message>
-    <message>
         <source>Job</source>
         <translation>Job</translation>
     </message>
@@ -12470,10 +12488,6 @@ hochverfügbar</translation>
     <message>
         <source>Or start from a ready-made rule</source>
         <translation>Oder mit einer fertigen Regel beginnen</translation>
-    </message>
-    <message>
-        <source>It needs targets that run node_exporter.</source>
-        <translation>Sie braucht Targets, auf denen node_exporter läuft.</translation>
     </message>
     <message>
         <source>For the links in notifications. Like the machine, it applies only to this server. A path in it does not move the API, so your proxy must remove it.</source>
@@ -14421,6 +14435,259 @@ hochverfügbar</translation>
     <message>
         <source>No weak spot was found, but two failures at once can lose an alert.</source>
         <translation>Keine Schwachstelle gefunden, aber bei zwei Ausfällen zugleich kann ein Alarm verloren gehen.</translation>
+    </message>
+    <message>
+        <source>Nothing was written, because your edits conflict with the new export:</source>
+        <translation>Nichts wurde geschrieben, weil Ihre Änderungen dem neuen Export widersprechen:</translation>
+    </message>
+    <message>
+        <source>Kept your edits in these files:</source>
+        <translation>Ihre Änderungen in diesen Dateien bleiben erhalten:</translation>
+    </message>
+    <message>
+        <source>your edit:</source>
+        <translation>Ihre Änderung:</translation>
+    </message>
+    <message>
+        <source>the new export:</source>
+        <translation>der neue Export:</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n more conflict|%n more conflicts</source>
+        <translation>
+            <numerusform>%n weiterer Konflikt</numerusform>
+            <numerusform>%n weitere Konflikte</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>no line</source>
+        <translation>keine Zeile</translation>
+    </message>
+    <message>
+        <source>nobody</source>
+        <translation>niemand</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n rule about the pair|%n rules about the pair</source>
+        <translation>
+            <numerusform>%n Regel über das Paar</numerusform>
+            <numerusform>%n Regeln über das Paar</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Inhibition</source>
+        <translation>Unterdrückung</translation>
+    </message>
+    <message>
+        <source>mutes %1</source>
+        <translation>unterdrückt %1</translation>
+    </message>
+    <message>
+        <source>%1 by the default route</source>
+        <translation>%1 über die Standardroute</translation>
+    </message>
+    <message>
+        <source>%1 by route %2</source>
+        <translation>%1 über Route %2</translation>
+    </message>
+    <message>
+        <source>It is never sent: no target has its metric, or relabelling drops it.</source>
+        <translation>Er wird nie gesendet: Kein Target hat seine Metrik, oder das Relabeling verwirft ihn.</translation>
+    </message>
+    <message>
+        <source>It reaches nobody, because its route has no receiver that notifies.</source>
+        <translation>Er erreicht niemanden, weil seine Route keinen Empfänger hat, der benachrichtigt.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n more route|%n more routes</source>
+        <translation>
+            <numerusform>%n weitere Route</numerusform>
+            <numerusform>%n weitere Routen</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Reaches %1, at most %2 after the failure.</source>
+        <translation>Erreicht %1, höchstens %2 nach dem Ausfall.</translation>
+    </message>
+    <message>
+        <source>It inhibits %1.</source>
+        <translation>Unterdrückt %1.</translation>
+    </message>
+    <message>
+        <source>It inhibits no alert of this design.</source>
+        <translation>Sie unterdrückt keinen Alarm dieses Entwurfs.</translation>
+    </message>
+    <message>
+        <source>The rules with which the servers watch each other</source>
+        <translation>Die Regeln, mit denen die Server einander überwachen</translation>
+    </message>
+    <message>
+        <source>Enter at least one label. Without one, this matches every alert.</source>
+        <translation>Geben Sie mindestens ein Label an. Sonst passt das auf jeden Alarm.</translation>
+    </message>
+    <message>
+        <source>While an alert with these labels fires</source>
+        <translation>Solange ein Alarm mit diesen Labels feuert</translation>
+    </message>
+    <message>
+        <source>Mute the alerts with these labels</source>
+        <translation>Die Alarme mit diesen Labels unterdrücken</translation>
+    </message>
+    <message>
+        <source>If both have the same</source>
+        <translation>Wenn beide übereinstimmen in</translation>
+    </message>
+    <message>
+        <source>Names of labels. Without one, a single alert mutes all others that match.</source>
+        <translation>Namen von Labels. Ohne einen unterdrückt ein einzelner Alarm alle anderen, die passen.</translation>
+    </message>
+    <message>
+        <source>Write names of labels, as in instance, job.</source>
+        <translation>Schreiben Sie Namen von Labels, etwa instance, job.</translation>
+    </message>
+    <message>
+        <source>The design has this inhibition already.</source>
+        <translation>Der Entwurf hat diese Unterdrückung schon.</translation>
+    </message>
+    <message>
+        <source>A critical alert mutes the warnings of its instance</source>
+        <translation>Ein kritischer Alarm unterdrückt die Warnungen seiner Instanz</translation>
+    </message>
+    <message>
+        <source>Another one</source>
+        <translation>Eine andere</translation>
+    </message>
+    <message>
+        <source>Leave the user and the password out. They belong in the module of blackbox_exporter.</source>
+        <translation>Lassen Sie Benutzer und Passwort weg. Sie gehören in das Modul von blackbox_exporter.</translation>
+    </message>
+    <message>
+        <source>“%1” is not a URL. Start it with http:// or https://.</source>
+        <translation>„%1“ ist keine URL. Beginnen Sie mit http:// oder https://.</translation>
+    </message>
+    <message>
+        <source>Address of blackbox_exporter</source>
+        <translation>Adresse von blackbox_exporter</translation>
+    </message>
+    <message>
+        <source>You install it yourself. While it is down, nothing is probed.</source>
+        <translation>Sie installieren ihn selbst. Solange er ausfällt, wird nichts geprüft.</translation>
+    </message>
+    <message>
+        <source>Write host:port, as in blackbox.example.org:9115.</source>
+        <translation>Schreiben Sie Host:Port, etwa blackbox.example.org:9115.</translation>
+    </message>
+    <message>
+        <source>URLs</source>
+        <translation>URLs</translation>
+    </message>
+    <message>
+        <source>Paste a list. The lab contacts none of them.</source>
+        <translation>Fügen Sie eine Liste ein. Das Lab ruft keine davon auf.</translation>
+    </message>
+    <message>
+        <source>Module</source>
+        <translation>Modul</translation>
+    </message>
+    <message>
+        <source>The name of a module in blackbox.yml.</source>
+        <translation>Der Name eines Moduls in blackbox.yml.</translation>
+    </message>
+    <message>
+        <source>Enter a module, such as http_2xx.</source>
+        <translation>Geben Sie ein Modul an, etwa http_2xx.</translation>
+    </message>
+    <message>
+        <source>Windows: a volume has less than 10 % free</source>
+        <translation>Windows: ein Laufwerk hat weniger als 10 % frei</translation>
+    </message>
+    <message>
+        <source>Windows: processors over 90 % busy</source>
+        <translation>Windows: Prozessoren zu über 90 % ausgelastet</translation>
+    </message>
+    <message>
+        <source>PostgreSQL: does not answer</source>
+        <translation>PostgreSQL: antwortet nicht</translation>
+    </message>
+    <message>
+        <source>PostgreSQL: a replica is a minute behind</source>
+        <translation>PostgreSQL: ein Replikat liegt eine Minute zurück</translation>
+    </message>
+    <message>
+        <source>PostgreSQL: repeated deadlocks</source>
+        <translation>PostgreSQL: wiederholte Deadlocks</translation>
+    </message>
+    <message>
+        <source>MySQL: does not answer</source>
+        <translation>MySQL: antwortet nicht</translation>
+    </message>
+    <message>
+        <source>MySQL: over 80 % of the connections in use</source>
+        <translation>MySQL: über 80 % der Verbindungen belegt</translation>
+    </message>
+    <message>
+        <source>Redis: does not answer</source>
+        <translation>Redis: antwortet nicht</translation>
+    </message>
+    <message>
+        <source>Redis: over 90 % of maxmemory in use</source>
+        <translation>Redis: über 90 % von maxmemory belegt</translation>
+    </message>
+    <message>
+        <source>nginx: does not answer</source>
+        <translation>nginx: antwortet nicht</translation>
+    </message>
+    <message>
+        <source>nginx: drops connections</source>
+        <translation>nginx: verwirft Verbindungen</translation>
+    </message>
+    <message>
+        <source>Probe: fails</source>
+        <translation>Probe: schlägt fehl</translation>
+    </message>
+    <message>
+        <source>Probe: takes over 2 seconds</source>
+        <translation>Probe: dauert über 2 Sekunden</translation>
+    </message>
+    <message>
+        <source>Probe: the certificate ends within 14 days</source>
+        <translation>Probe: das Zertifikat endet binnen 14 Tagen</translation>
+    </message>
+    <message>
+        <source>Container: killed for lack of memory</source>
+        <translation>Container: wegen Speichermangels beendet</translation>
+    </message>
+    <message>
+        <source>Container: held back by its CPU limit</source>
+        <translation>Container: durch sein CPU-Limit gebremst</translation>
+    </message>
+    <message>
+        <source>Ready-made rules</source>
+        <translation>Fertige Regeln</translation>
+    </message>
+    <message>
+        <source>A rule applies to all jobs with this exporter.</source>
+        <translation>Eine Regel gilt für alle Jobs mit diesem Exporter.</translation>
+    </message>
+    <message>
+        <source>It needs targets that run %1.</source>
+        <translation>Sie braucht Targets, auf denen %1 läuft.</translation>
+    </message>
+    <message>
+        <source>%1 is in another group already.</source>
+        <translation>%1 steht schon in einer anderen Gruppe.</translation>
+    </message>
+    <message>
+        <source>%1 of group %2</source>
+        <translation>%1 der Gruppe %2</translation>
+    </message>
+    <message>
+        <source>%1 of a further group, with other labels</source>
+        <translation>%1 einer weiteren Gruppe, mit anderen Labels</translation>
+    </message>
+    <message>
+        <source>Write each address as host:port. To check whether a URL answers, add a probe instead.</source>
+        <translation>Schreiben Sie jede Adresse als Host:Port. Um zu prüfen, ob eine URL antwortet, fügen Sie eine Probe hinzu.</translation>
     </message>
 </context>
 <context>
@@ -17048,6 +17315,17 @@ HA Lab hat keine Schrift, die sie drucken kann. Ein Bericht als Webseite behält
     </message>
 </context>
 <context>
+    <name>halab::app::AlertFollowing</name>
+    <message>
+        <source>Who gets what</source>
+        <translation>Wer bekommt was</translation>
+    </message>
+    <message>
+        <source>Select an alert to follow it. Enter opens its settings.</source>
+        <translation>Wählen Sie einen Alarm, um ihm zu folgen. Die Eingabetaste öffnet seine Einstellungen.</translation>
+    </message>
+</context>
+<context>
     <name>halab::app::AnnotatedFileView</name>
     <message>
         <source>line %1</source>
@@ -17799,12 +18077,12 @@ Klick blendet diese Zeitreihe aus. Strg+Klick zeigt nur diese.</translation>
         <translation>Zurückgenommen: %1</translation>
     </message>
     <message>
-        <source>Who gets what</source>
-        <translation>Wer bekommt was</translation>
-    </message>
-    <message>
         <source>Apply</source>
         <translation>Anwenden</translation>
+    </message>
+    <message>
+        <source>Routes</source>
+        <translation>Routen</translation>
     </message>
 </context>
 <context>
@@ -18550,10 +18828,6 @@ ausgefallen für %2</translation>
         <translation>Slack, PagerDuty, E-Mail, einen Webhook oder einen Heartbeat hinzufügen</translation>
     </message>
     <message>
-        <source>More…</source>
-        <translation>Mehr…</translation>
-    </message>
-    <message>
         <source>Add a store for samples</source>
         <translation>Einen Speicher für Samples hinzufügen</translation>
     </message>
@@ -18564,6 +18838,34 @@ ausgefallen für %2</translation>
     <message>
         <source>Add a receiver that runs only in the lab</source>
         <translation>Einen Empfänger hinzufügen, der nur im Lab läuft</translation>
+    </message>
+    <message>
+        <source>Probe</source>
+        <translation>Probe</translation>
+    </message>
+    <message>
+        <source>Check whether URLs answer, through blackbox_exporter</source>
+        <translation>Mit blackbox_exporter prüfen, ob URLs antworten</translation>
+    </message>
+    <message>
+        <source>Inhibition</source>
+        <translation>Unterdrückung</translation>
+    </message>
+    <message>
+        <source>Let one alert mute others</source>
+        <translation>Einen Alarm andere unterdrücken lassen</translation>
+    </message>
+    <message>
+        <source>Add a load balancer, a store or a zone</source>
+        <translation>Einen Load Balancer, einen Speicher oder eine Zone hinzufügen</translation>
+    </message>
+    <message>
+        <source>More</source>
+        <translation>Mehr</translation>
+    </message>
+    <message>
+        <source>Add a load balancer</source>
+        <translation>Einen Load Balancer hinzufügen</translation>
     </message>
 </context>
 <context>
@@ -18920,10 +19222,14 @@ ausgefallen für %2</translation>
         <translation>%1 Adressen führen ins Leere</translation>
     </message>
     <message>
-        <source>Add machines, servers, targets and receivers with the buttons above.
+        <source>Add machines, servers, targets and receivers with the icons on the left.
 Then drag from the dot on a Prometheus to an Alertmanager.</source>
-        <translation>Füge mit den Knöpfen oben Maschinen, Server, Targets und Empfänger hinzu.
-Zieh dann vom Punkt an einem Prometheus zu einem Alertmanager.</translation>
+        <translation>Fügen Sie mit den Symbolen links Maschinen, Server, Targets und Empfänger hinzu.
+Ziehen Sie dann vom Punkt eines Prometheus zu einem Alertmanager.</translation>
+    </message>
+    <message>
+        <source>inhibited</source>
+        <translation>unterdrückt</translation>
     </message>
 </context>
 <context>
@@ -19276,14 +19582,6 @@ Zieh dann vom Punkt an einem Prometheus zu einem Alertmanager.</translation>
         <translation>Ohne sie speichern</translation>
     </message>
     <message>
-        <source>%1 already contains an export. HA Lab replaces its own files. Your edits are kept or backed up.</source>
-        <translation>%1 enthält schon einen Export. HA Lab ersetzt seine eigenen Dateien. Deine Änderungen bleiben oder werden gesichert.</translation>
-    </message>
-    <message>
-        <source>The export in %1 has a newer release, with which alerts are lost. Choose a release, or save again.</source>
-        <translation>Der Export in %1 hat eine neuere Version, mit der Alarme verloren gehen. Wähle eine Version, oder speichere noch einmal.</translation>
-    </message>
-    <message>
         <source>Generating the files…</source>
         <translation>Die Dateien werden erzeugt…</translation>
     </message>
@@ -19298,6 +19596,42 @@ Zieh dann vom Punkt an einem Prometheus zu einem Alertmanager.</translation>
     <message>
         <source>Overview</source>
         <translation>Übersicht</translation>
+    </message>
+    <message>
+        <source>Update %1</source>
+        <translation>%1 aktualisieren</translation>
+    </message>
+    <message>
+        <source>With the releases and the edits of the export in %1, alerts are lost. Read the summary, or save again.</source>
+        <translation>Mit den Releases und den Änderungen des Exports in %1 gehen Alarme verloren. Lesen Sie die Zusammenfassung, oder speichern Sie erneut.</translation>
+    </message>
+    <message>
+        <source>%1 already contains an export. HA Lab replaces its own lines, and keeps your edits.</source>
+        <translation>%1 enthält schon einen Export. HA Lab ersetzt seine eigenen Zeilen und behält Ihre Änderungen.</translation>
+    </message>
+    <message>
+        <source>Your edits conflict with the new export</source>
+        <translation>Ihre Änderungen widersprechen dem neuen Export</translation>
+    </message>
+    <message>
+        <source>Nothing is written until you choose the lines that win. All other changes of both sides are merged.</source>
+        <translation>Nichts wird geschrieben, bis Sie wählen, welche Zeilen gelten. Alle anderen Änderungen beider Seiten werden zusammengeführt.</translation>
+    </message>
+    <message>
+        <source>Keep my lines</source>
+        <translation>Meine Zeilen behalten</translation>
+    </message>
+    <message>
+        <source>Take the new lines</source>
+        <translation>Die neuen Zeilen nehmen</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>Abbrechen</translation>
+    </message>
+    <message>
+        <source>Save elsewhere…</source>
+        <translation>Anderswo speichern…</translation>
     </message>
 </context>
 <context>
@@ -19822,10 +20156,6 @@ Zieh dann vom Punkt an einem Prometheus zu einem Alertmanager.</translation>
 </context>
 <context>
     <name>halab::app::FirePanel</name>
-    <message>
-        <source>%1, %2</source>
-        <translation>%1, %2</translation>
-    </message>
     <message>
         <source>yes, %1</source>
         <translation>ja, %1</translation>
@@ -23323,10 +23653,6 @@ Firing: Alarme, die in Prometheus gerade firing sind.</translation>
 <context>
     <name>halab::app::RoutingTable</name>
     <message>
-        <source>Who gets what</source>
-        <translation>Wer bekommt was</translation>
-    </message>
-    <message>
         <source>Ctrl+Up and Ctrl+Down move a route. Enter opens its receiver.</source>
         <translation>Strg+Auf und Strg+Ab verschieben eine Route. Enter öffnet ihren Empfänger.</translation>
     </message>
@@ -23377,6 +23703,10 @@ Firing: Alarme, die in Prometheus gerade firing sind.</translation>
     <message>
         <source>%1, and further down</source>
         <translation>%1, und weiter nach unten</translation>
+    </message>
+    <message>
+        <source>Routes</source>
+        <translation>Routen</translation>
     </message>
 </context>
 <context>
@@ -23769,14 +24099,6 @@ Firing: Alarme, die in Prometheus gerade firing sind.</translation>
 </context>
 <context>
     <name>halab::app::SidePanel</name>
-    <message>
-        <source>Machines…</source>
-        <translation>Maschinen…</translation>
-    </message>
-    <message>
-        <source>Rules…</source>
-        <translation>Regeln…</translation>
-    </message>
     <message>
         <source>Job or receiver</source>
         <translation>Job oder Empfänger</translation>
@@ -25073,17 +25395,6 @@ Klicke, um die Verbindung zu trennen, wiederherzustellen oder zu verlangsamen</t
     </message>
 </context>
 <context>
-    <name>halab::app::VerdictBar</name>
-    <message>
-        <source>Verdict</source>
-        <translation>Urteil</translation>
-    </message>
-    <message>
-        <source>Show the verdict beside the picture</source>
-        <translation>Das Urteil neben dem Bild zeigen</translation>
-    </message>
-</context>
-<context>
     <name>halab::app::VerdictRows</name>
     <message>
         <source>If this fails</source>
@@ -25274,6 +25585,41 @@ Klicke, um die Verbindung zu trennen, wiederherzustellen oder zu verlangsamen</t
     <message>
         <source>Try each failure, and find the one that loses an alert (Ctrl+D)</source>
         <translation>Jeden Ausfall durchspielen und den finden, bei dem ein Alarm verloren geht (Strg+D)</translation>
+    </message>
+</context>
+<context>
+    <name>halab::app::WayBar</name>
+    <message>
+        <source>Verdict</source>
+        <translation>Urteil</translation>
+    </message>
+    <message>
+        <source>Settings</source>
+        <translation>Einstellungen</translation>
+    </message>
+    <message>
+        <source>Show the verdict beside the picture</source>
+        <translation>Das Urteil neben dem Bild zeigen</translation>
+    </message>
+    <message>
+        <source>Select an alert under “Who gets what”, or a receiver, to see its way.</source>
+        <translation>Wählen Sie einen Alarm unter „Wer bekommt was“ oder einen Empfänger, um seinen Weg zu sehen.</translation>
+    </message>
+    <message>
+        <source>End it</source>
+        <translation>Beenden</translation>
+    </message>
+    <message>
+        <source>Fire it</source>
+        <translation>Auslösen</translation>
+    </message>
+    <message>
+        <source>Resolve the alert</source>
+        <translation>Den Alarm beenden</translation>
+    </message>
+    <message>
+        <source>Make the Prometheus servers send this alert. Stop a server first to see whether it arrives anyway.</source>
+        <translation>Die Prometheus-Server senden diesen Alarm. Stoppen Sie vorher einen Server, um zu sehen, ob er trotzdem ankommt.</translation>
     </message>
 </context>
 <context>

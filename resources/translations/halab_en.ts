@@ -526,6 +526,27 @@
             <numerusform>%n pages</numerusform>
         </translation>
     </message>
+    <message numerus="yes">
+        <source>%n more conflict|%n more conflicts</source>
+        <translation>
+            <numerusform>%n more conflict</numerusform>
+            <numerusform>%n more conflicts</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n rule about the pair|%n rules about the pair</source>
+        <translation>
+            <numerusform>%n rule about the pair</numerusform>
+            <numerusform>%n rules about the pair</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n more route|%n more routes</source>
+        <translation>
+            <numerusform>%n more route</numerusform>
+            <numerusform>%n more routes</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>halab::app::Announcer</name>

@@ -1371,6 +1371,32 @@
         <source>Move route %1 to place %2</source>
         <translation>Déplacer la route %1 en position %2</translation>
     </message>
+    <message>
+        <source>Add an inhibition</source>
+        <translation>Ajouter une inhibition</translation>
+    </message>
+    <message>
+        <source>New probe</source>
+        <translation>Nouvelle sonde</translation>
+    </message>
+    <message>
+        <source>Probe: %1</source>
+        <translation>Sonde : %1</translation>
+    </message>
+    <message>
+        <source>New inhibition</source>
+        <translation>Nouvelle inhibition</translation>
+    </message>
+    <message>
+        <source>Inhibition: %1</source>
+        <translation>Inhibition : %1</translation>
+    </message>
+    <message>
+        <source>This also removes:
+%1</source>
+        <translation>Cela supprime aussi :
+%1</translation>
+    </message>
 </context>
 <context>
     <name>FaultMenu</name>
@@ -10417,10 +10443,6 @@
         <translation>%1 est une entrée, la sortie ne peut donc pas la remplacer. Choisissez un autre nom.</translation>
     </message>
     <message>
-        <source>Kept the files that only you have changed. Your changes were not checked:</source>
-        <translation>Les fichiers que vous seul avez modifiés sont conservés. Vos modifications n&apos;ont pas été vérifiées&#xa0;:</translation>
-    </message>
-    <message>
         <source>Replaced files that may have had your changes. Copy them from these backups:</source>
         <translation>Des fichiers remplacés contenaient peut-être vos modifications. Copiez-les depuis ces sauvegardes&#xa0;:</translation>
     </message>
@@ -11629,10 +11651,6 @@
         <translation>Un job peut avoir %1 adresses ici.</translation>
     </message>
     <message>
-        <source>Write each address as host:port. The scheme and the path have fields of their own.</source>
-        <translation>Écrivez chaque adresse sous la forme host:port. Le schéma et le chemin ont leurs propres champs.</translation>
-    </message>
-    <message>
         <source>Job</source>
         <translation>Job</translation>
     </message>
@@ -12470,10 +12488,6 @@ en haute disponibilité</translation>
     <message>
         <source>Or start from a ready-made rule</source>
         <translation>Ou partir d’une règle toute faite</translation>
-    </message>
-    <message>
-        <source>It needs targets that run node_exporter.</source>
-        <translation>Il lui faut des cibles qui exécutent node_exporter.</translation>
     </message>
     <message>
         <source>For the links in notifications. Like the machine, it applies only to this server. A path in it does not move the API, so your proxy must remove it.</source>
@@ -14421,6 +14435,259 @@ en haute disponibilité</translation>
     <message>
         <source>No weak spot was found, but two failures at once can lose an alert.</source>
         <translation>Aucun point faible trouvé, mais deux pannes simultanées peuvent faire perdre une alerte.</translation>
+    </message>
+    <message>
+        <source>Nothing was written, because your edits conflict with the new export:</source>
+        <translation>Rien n’a été écrit, car vos modifications sont en conflit avec le nouvel export :</translation>
+    </message>
+    <message>
+        <source>Kept your edits in these files:</source>
+        <translation>Vos modifications sont conservées dans ces fichiers :</translation>
+    </message>
+    <message>
+        <source>your edit:</source>
+        <translation>votre modification :</translation>
+    </message>
+    <message>
+        <source>the new export:</source>
+        <translation>le nouvel export :</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n more conflict|%n more conflicts</source>
+        <translation>
+            <numerusform>%n autre conflit</numerusform>
+            <numerusform>%n autres conflits</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>no line</source>
+        <translation>aucune ligne</translation>
+    </message>
+    <message>
+        <source>nobody</source>
+        <translation>personne</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n rule about the pair|%n rules about the pair</source>
+        <translation>
+            <numerusform>%n règle sur la paire</numerusform>
+            <numerusform>%n règles sur la paire</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Inhibition</source>
+        <translation>Inhibition</translation>
+    </message>
+    <message>
+        <source>mutes %1</source>
+        <translation>inhibe %1</translation>
+    </message>
+    <message>
+        <source>%1 by the default route</source>
+        <translation>%1 par la route par défaut</translation>
+    </message>
+    <message>
+        <source>%1 by route %2</source>
+        <translation>%1 par la route %2</translation>
+    </message>
+    <message>
+        <source>It is never sent: no target has its metric, or relabelling drops it.</source>
+        <translation>Elle n’est jamais envoyée : aucune cible n’a sa métrique, ou le réétiquetage l’écarte.</translation>
+    </message>
+    <message>
+        <source>It reaches nobody, because its route has no receiver that notifies.</source>
+        <translation>Elle n’atteint personne, car sa route n’a aucun destinataire qui notifie.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n more route|%n more routes</source>
+        <translation>
+            <numerusform>%n autre route</numerusform>
+            <numerusform>%n autres routes</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Reaches %1, at most %2 after the failure.</source>
+        <translation>Atteint %1, au plus %2 après la panne.</translation>
+    </message>
+    <message>
+        <source>It inhibits %1.</source>
+        <translation>Elle inhibe %1.</translation>
+    </message>
+    <message>
+        <source>It inhibits no alert of this design.</source>
+        <translation>Elle n’inhibe aucune alerte de cette conception.</translation>
+    </message>
+    <message>
+        <source>The rules with which the servers watch each other</source>
+        <translation>Les règles avec lesquelles les serveurs se surveillent</translation>
+    </message>
+    <message>
+        <source>Enter at least one label. Without one, this matches every alert.</source>
+        <translation>Saisissez au moins un label. Sinon, cela correspond à toutes les alertes.</translation>
+    </message>
+    <message>
+        <source>While an alert with these labels fires</source>
+        <translation>Tant qu’une alerte avec ces labels est active</translation>
+    </message>
+    <message>
+        <source>Mute the alerts with these labels</source>
+        <translation>Inhiber les alertes avec ces labels</translation>
+    </message>
+    <message>
+        <source>If both have the same</source>
+        <translation>Si les deux ont les mêmes</translation>
+    </message>
+    <message>
+        <source>Names of labels. Without one, a single alert mutes all others that match.</source>
+        <translation>Des noms de labels. Sans nom, une seule alerte inhibe toutes les autres qui correspondent.</translation>
+    </message>
+    <message>
+        <source>Write names of labels, as in instance, job.</source>
+        <translation>Écrivez des noms de labels, comme instance, job.</translation>
+    </message>
+    <message>
+        <source>The design has this inhibition already.</source>
+        <translation>La conception a déjà cette inhibition.</translation>
+    </message>
+    <message>
+        <source>A critical alert mutes the warnings of its instance</source>
+        <translation>Une alerte critique inhibe les avertissements de son instance</translation>
+    </message>
+    <message>
+        <source>Another one</source>
+        <translation>Une autre</translation>
+    </message>
+    <message>
+        <source>Leave the user and the password out. They belong in the module of blackbox_exporter.</source>
+        <translation>Omettez l’utilisateur et le mot de passe. Ils vont dans le module de blackbox_exporter.</translation>
+    </message>
+    <message>
+        <source>“%1” is not a URL. Start it with http:// or https://.</source>
+        <translation>« %1 » n’est pas une URL. Commencez par http:// ou https://.</translation>
+    </message>
+    <message>
+        <source>Address of blackbox_exporter</source>
+        <translation>Adresse de blackbox_exporter</translation>
+    </message>
+    <message>
+        <source>You install it yourself. While it is down, nothing is probed.</source>
+        <translation>Vous l’installez vous-même. Tant qu’il est en panne, rien n’est sondé.</translation>
+    </message>
+    <message>
+        <source>Write host:port, as in blackbox.example.org:9115.</source>
+        <translation>Écrivez hôte:port, comme blackbox.example.org:9115.</translation>
+    </message>
+    <message>
+        <source>URLs</source>
+        <translation>URL</translation>
+    </message>
+    <message>
+        <source>Paste a list. The lab contacts none of them.</source>
+        <translation>Collez une liste. Le labo n’en contacte aucune.</translation>
+    </message>
+    <message>
+        <source>Module</source>
+        <translation>Module</translation>
+    </message>
+    <message>
+        <source>The name of a module in blackbox.yml.</source>
+        <translation>Le nom d’un module de blackbox.yml.</translation>
+    </message>
+    <message>
+        <source>Enter a module, such as http_2xx.</source>
+        <translation>Saisissez un module, comme http_2xx.</translation>
+    </message>
+    <message>
+        <source>Windows: a volume has less than 10 % free</source>
+        <translation>Windows : un volume a moins de 10 % de libre</translation>
+    </message>
+    <message>
+        <source>Windows: processors over 90 % busy</source>
+        <translation>Windows : processeurs occupés à plus de 90 %</translation>
+    </message>
+    <message>
+        <source>PostgreSQL: does not answer</source>
+        <translation>PostgreSQL : ne répond pas</translation>
+    </message>
+    <message>
+        <source>PostgreSQL: a replica is a minute behind</source>
+        <translation>PostgreSQL : un réplica a une minute de retard</translation>
+    </message>
+    <message>
+        <source>PostgreSQL: repeated deadlocks</source>
+        <translation>PostgreSQL : interblocages répétés</translation>
+    </message>
+    <message>
+        <source>MySQL: does not answer</source>
+        <translation>MySQL : ne répond pas</translation>
+    </message>
+    <message>
+        <source>MySQL: over 80 % of the connections in use</source>
+        <translation>MySQL : plus de 80 % des connexions utilisées</translation>
+    </message>
+    <message>
+        <source>Redis: does not answer</source>
+        <translation>Redis : ne répond pas</translation>
+    </message>
+    <message>
+        <source>Redis: over 90 % of maxmemory in use</source>
+        <translation>Redis : plus de 90 % de maxmemory utilisé</translation>
+    </message>
+    <message>
+        <source>nginx: does not answer</source>
+        <translation>nginx : ne répond pas</translation>
+    </message>
+    <message>
+        <source>nginx: drops connections</source>
+        <translation>nginx : abandonne des connexions</translation>
+    </message>
+    <message>
+        <source>Probe: fails</source>
+        <translation>Sonde : échoue</translation>
+    </message>
+    <message>
+        <source>Probe: takes over 2 seconds</source>
+        <translation>Sonde : prend plus de 2 secondes</translation>
+    </message>
+    <message>
+        <source>Probe: the certificate ends within 14 days</source>
+        <translation>Sonde : le certificat expire sous 14 jours</translation>
+    </message>
+    <message>
+        <source>Container: killed for lack of memory</source>
+        <translation>Conteneur : tué par manque de mémoire</translation>
+    </message>
+    <message>
+        <source>Container: held back by its CPU limit</source>
+        <translation>Conteneur : freiné par sa limite de CPU</translation>
+    </message>
+    <message>
+        <source>Ready-made rules</source>
+        <translation>Règles toutes faites</translation>
+    </message>
+    <message>
+        <source>A rule applies to all jobs with this exporter.</source>
+        <translation>Une règle s’applique à tous les jobs de cet exporteur.</translation>
+    </message>
+    <message>
+        <source>It needs targets that run %1.</source>
+        <translation>Elle a besoin de cibles qui exécutent %1.</translation>
+    </message>
+    <message>
+        <source>%1 is in another group already.</source>
+        <translation>%1 est déjà dans un autre groupe.</translation>
+    </message>
+    <message>
+        <source>%1 of group %2</source>
+        <translation>%1 du groupe %2</translation>
+    </message>
+    <message>
+        <source>%1 of a further group, with other labels</source>
+        <translation>%1 d’un autre groupe, avec d’autres labels</translation>
+    </message>
+    <message>
+        <source>Write each address as host:port. To check whether a URL answers, add a probe instead.</source>
+        <translation>Écrivez chaque adresse sous la forme hôte:port. Pour vérifier qu’une URL répond, ajoutez plutôt une sonde.</translation>
     </message>
 </context>
 <context>
@@ -17048,6 +17315,17 @@ HA Lab n&apos;a pas de police capable de les imprimer. Un rapport sous forme de 
     </message>
 </context>
 <context>
+    <name>halab::app::AlertFollowing</name>
+    <message>
+        <source>Who gets what</source>
+        <translation>Qui reçoit quoi</translation>
+    </message>
+    <message>
+        <source>Select an alert to follow it. Enter opens its settings.</source>
+        <translation>Sélectionnez une alerte pour la suivre. Entrée ouvre ses réglages.</translation>
+    </message>
+</context>
+<context>
     <name>halab::app::AnnotatedFileView</name>
     <message>
         <source>line %1</source>
@@ -17799,12 +18077,12 @@ Un clic masque cette série. Ctrl+clic affiche seulement celle-ci.</translation>
         <translation>Annulé&#xa0;: %1</translation>
     </message>
     <message>
-        <source>Who gets what</source>
-        <translation>Qui reçoit quoi</translation>
-    </message>
-    <message>
         <source>Apply</source>
         <translation>Appliquer</translation>
+    </message>
+    <message>
+        <source>Routes</source>
+        <translation>Routes</translation>
     </message>
 </context>
 <context>
@@ -18550,10 +18828,6 @@ arrêté pendant %2</translation>
         <translation>Ajouter Slack, PagerDuty, un e-mail, un webhook ou un signal de vie</translation>
     </message>
     <message>
-        <source>More…</source>
-        <translation>Plus…</translation>
-    </message>
-    <message>
         <source>Add a store for samples</source>
         <translation>Ajouter un stockage d’échantillons</translation>
     </message>
@@ -18564,6 +18838,34 @@ arrêté pendant %2</translation>
     <message>
         <source>Add a receiver that runs only in the lab</source>
         <translation>Ajouter un destinataire qui ne tourne que dans le lab</translation>
+    </message>
+    <message>
+        <source>Probe</source>
+        <translation>Sonde</translation>
+    </message>
+    <message>
+        <source>Check whether URLs answer, through blackbox_exporter</source>
+        <translation>Vérifier que des URL répondent, avec blackbox_exporter</translation>
+    </message>
+    <message>
+        <source>Inhibition</source>
+        <translation>Inhibition</translation>
+    </message>
+    <message>
+        <source>Let one alert mute others</source>
+        <translation>Laisser une alerte en inhiber d’autres</translation>
+    </message>
+    <message>
+        <source>Add a load balancer, a store or a zone</source>
+        <translation>Ajouter un répartiteur de charge, un stockage ou une zone</translation>
+    </message>
+    <message>
+        <source>More</source>
+        <translation>Plus</translation>
+    </message>
+    <message>
+        <source>Add a load balancer</source>
+        <translation>Ajouter un répartiteur de charge</translation>
     </message>
 </context>
 <context>
@@ -18920,10 +19222,14 @@ arrêté pendant %2</translation>
         <translation>%1 adresses ne mènent nulle part</translation>
     </message>
     <message>
-        <source>Add machines, servers, targets and receivers with the buttons above.
+        <source>Add machines, servers, targets and receivers with the icons on the left.
 Then drag from the dot on a Prometheus to an Alertmanager.</source>
-        <translation>Ajoutez des machines, des serveurs, des cibles et des destinataires avec les boutons ci-dessus.
-Tirez ensuite du point d’un Prometheus vers un Alertmanager.</translation>
+        <translation>Ajoutez des machines, des serveurs, des cibles et des destinataires avec les icônes de gauche.
+Faites ensuite glisser le point d’un Prometheus vers un Alertmanager.</translation>
+    </message>
+    <message>
+        <source>inhibited</source>
+        <translation>inhibée</translation>
     </message>
 </context>
 <context>
@@ -19276,14 +19582,6 @@ Tirez ensuite du point d’un Prometheus vers un Alertmanager.</translation>
         <translation>Enregistrer sans elles</translation>
     </message>
     <message>
-        <source>%1 already contains an export. HA Lab replaces its own files. Your edits are kept or backed up.</source>
-        <translation>%1 contient déjà un export. HA Lab remplace ses propres fichiers. Vos modifications sont conservées ou sauvegardées.</translation>
-    </message>
-    <message>
-        <source>The export in %1 has a newer release, with which alerts are lost. Choose a release, or save again.</source>
-        <translation>L&apos;export dans %1 a une version plus récente, avec laquelle des alertes sont perdues. Choisissez une version, ou enregistrez de nouveau.</translation>
-    </message>
-    <message>
         <source>Generating the files…</source>
         <translation>Génération des fichiers…</translation>
     </message>
@@ -19298,6 +19596,42 @@ Tirez ensuite du point d’un Prometheus vers un Alertmanager.</translation>
     <message>
         <source>Overview</source>
         <translation>Aperçu</translation>
+    </message>
+    <message>
+        <source>Update %1</source>
+        <translation>Mettre à jour %1</translation>
+    </message>
+    <message>
+        <source>With the releases and the edits of the export in %1, alerts are lost. Read the summary, or save again.</source>
+        <translation>Avec les versions et les modifications de l’export dans %1, des alertes sont perdues. Lisez le résumé, ou enregistrez à nouveau.</translation>
+    </message>
+    <message>
+        <source>%1 already contains an export. HA Lab replaces its own lines, and keeps your edits.</source>
+        <translation>%1 contient déjà un export. HA Lab remplace ses propres lignes et conserve vos modifications.</translation>
+    </message>
+    <message>
+        <source>Your edits conflict with the new export</source>
+        <translation>Vos modifications sont en conflit avec le nouvel export</translation>
+    </message>
+    <message>
+        <source>Nothing is written until you choose the lines that win. All other changes of both sides are merged.</source>
+        <translation>Rien n’est écrit tant que vous n’avez pas choisi les lignes à garder. Toutes les autres modifications des deux côtés sont fusionnées.</translation>
+    </message>
+    <message>
+        <source>Keep my lines</source>
+        <translation>Garder mes lignes</translation>
+    </message>
+    <message>
+        <source>Take the new lines</source>
+        <translation>Prendre les nouvelles lignes</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>Annuler</translation>
+    </message>
+    <message>
+        <source>Save elsewhere…</source>
+        <translation>Enregistrer ailleurs…</translation>
     </message>
 </context>
 <context>
@@ -19822,10 +20156,6 @@ Tirez ensuite du point d’un Prometheus vers un Alertmanager.</translation>
 </context>
 <context>
     <name>halab::app::FirePanel</name>
-    <message>
-        <source>%1, %2</source>
-        <translation>%1, %2</translation>
-    </message>
     <message>
         <source>yes, %1</source>
         <translation>oui, %1</translation>
@@ -23323,10 +23653,6 @@ Firing : alertes actuellement firing dans Prometheus.</translation>
 <context>
     <name>halab::app::RoutingTable</name>
     <message>
-        <source>Who gets what</source>
-        <translation>Qui reçoit quoi</translation>
-    </message>
-    <message>
         <source>Ctrl+Up and Ctrl+Down move a route. Enter opens its receiver.</source>
         <translation>Ctrl+Haut et Ctrl+Bas déplacent une route. Entrée ouvre son destinataire.</translation>
     </message>
@@ -23377,6 +23703,10 @@ Firing : alertes actuellement firing dans Prometheus.</translation>
     <message>
         <source>%1, and further down</source>
         <translation>%1, puis plus bas</translation>
+    </message>
+    <message>
+        <source>Routes</source>
+        <translation>Routes</translation>
     </message>
 </context>
 <context>
@@ -23769,14 +24099,6 @@ Firing : alertes actuellement firing dans Prometheus.</translation>
 </context>
 <context>
     <name>halab::app::SidePanel</name>
-    <message>
-        <source>Machines…</source>
-        <translation>Machines…</translation>
-    </message>
-    <message>
-        <source>Rules…</source>
-        <translation>Règles…</translation>
-    </message>
     <message>
         <source>Job or receiver</source>
         <translation>Job ou destinataire</translation>
@@ -25073,17 +25395,6 @@ Cliquez pour couper, rétablir ou ralentir le lien</translation>
     </message>
 </context>
 <context>
-    <name>halab::app::VerdictBar</name>
-    <message>
-        <source>Verdict</source>
-        <translation>Verdict</translation>
-    </message>
-    <message>
-        <source>Show the verdict beside the picture</source>
-        <translation>Afficher le verdict à côté du schéma</translation>
-    </message>
-</context>
-<context>
     <name>halab::app::VerdictRows</name>
     <message>
         <source>If this fails</source>
@@ -25274,6 +25585,41 @@ Cliquez pour couper, rétablir ou ralentir le lien</translation>
     <message>
         <source>Try each failure, and find the one that loses an alert (Ctrl+D)</source>
         <translation>Essayer chaque panne et trouver celle qui fait perdre une alerte (Ctrl+D)</translation>
+    </message>
+</context>
+<context>
+    <name>halab::app::WayBar</name>
+    <message>
+        <source>Verdict</source>
+        <translation>Verdict</translation>
+    </message>
+    <message>
+        <source>Settings</source>
+        <translation>Réglages</translation>
+    </message>
+    <message>
+        <source>Show the verdict beside the picture</source>
+        <translation>Afficher le verdict à côté du schéma</translation>
+    </message>
+    <message>
+        <source>Select an alert under “Who gets what”, or a receiver, to see its way.</source>
+        <translation>Sélectionnez une alerte sous « Qui reçoit quoi », ou un destinataire, pour voir son chemin.</translation>
+    </message>
+    <message>
+        <source>End it</source>
+        <translation>Terminer</translation>
+    </message>
+    <message>
+        <source>Fire it</source>
+        <translation>Déclencher</translation>
+    </message>
+    <message>
+        <source>Resolve the alert</source>
+        <translation>Résoudre l’alerte</translation>
+    </message>
+    <message>
+        <source>Make the Prometheus servers send this alert. Stop a server first to see whether it arrives anyway.</source>
+        <translation>Fait envoyer cette alerte par les serveurs Prometheus. Arrêtez d’abord un serveur pour voir si elle arrive quand même.</translation>
     </message>
 </context>
 <context>

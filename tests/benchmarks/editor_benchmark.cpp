@@ -8,6 +8,7 @@
 #include "gui/kit/theme/theme.h"
 #include "gui/operate/cluster/cluster_start.h"
 #include "gui/session/lab_controller.h"
+#include "gui/shell/clusters/alert_following.h"
 #include "gui/shell/clusters/cluster_editing.h"
 #include "gui/shell/clusters/cluster_tools.h"
 #include "gui/shell/clusters/lab_drill.h"
@@ -84,6 +85,15 @@ int main(int argc, char** argv)
     };
     for (const char* verb : {"unlink", "link", "unlink", "link"})
         edit(verb);
+    auto& following = page.cluster()->following();
+    following.follow(lab::DesignPart{.kind = lab::PartKind::Rule, .name = "InstanceDown"});
+    measureUntil("the ways are known", [&] { return following.way() != nullptr; });
+    following.follow(std::nullopt);
+    QElapsedTimer lighting;
+    lighting.start();
+    following.follow(lab::DesignPart{.kind = lab::PartKind::Rule, .name = "InstanceDown"});
+    page.topology()->repaint();
+    std::printf("a way is lit and painted: %lld ms\n", lighting.elapsed());
     if (rusage usage{}; targets > 0 && getrusage(RUSAGE_SELF, &usage) == 0) {
         std::printf("peak memory: %ld MB\n", usage.ru_maxrss / 1024);
         return 0;

@@ -87,17 +87,23 @@ private Q_SLOTS:
         QTest::newRow("only the user changes a file") << R"sh(
             write; echo '# mine' >>x/conf/rules.yml; write --name=b; write --name=c
             grep mine x/conf/rules.yml; grep x/conf/rules.yml said; [ ! -e x/.halab-backup ])sh";
-        QTest::newRow("both change a file, twice") << R"sh(
-            write; git init -q x
+        QTest::newRow("both change a file") << R"sh(
+            write; echo '# mine' >>x/compose.yaml; write --name=pair; grep 'name: pair' x/compose.yaml
+            grep mine x/compose.yaml; [ ! -e x/.halab-backup ])sh";
+        QTest::newRow("both change a line, twice") << R"sh(
+            write --name=pair; git init -q x
             for n in 1 2; do
-                echo "# mine $n" >>x/compose.yaml; write --name=pair$n; grep pair$n x/compose.yaml
+                sed -i "s/^name: .*/& # mine $n/" x/compose.yaml; fails 1 write --name=pair$n 2>refusal
+                grep "mine $n" refusal; grep -e --on-conflict=edits refusal
+                write --name=pair$n --on-conflict=export; grep pair$n x/compose.yaml
                 grep -F x/.halab-backup/$n/compose.yaml said
             done
             grep 'mine 1' x/.halab-backup/1/compose.yaml; grep 'mine 2' x/.halab-backup/2/compose.yaml
             [ "$(stat -c %a x/.halab-backup{,/1/compose.yaml} | xargs)" = '700 600' ]
             git -C x add -A; fails 1 git -C x grep 'mine [12]'; fails 1 grep 'Other files' said)sh";
         QTest::newRow("an export without checksums") << R"sh(
-            write; rm x/.halab-checksums; echo '# mine' >>x/conf/rules.yml; write
+            write; rm x/.halab-{checksums,base}; echo '# mine' >>x/conf/rules.yml; fails 1 write
+            write --on-conflict=export
             grep mine x/.halab-backup/1/conf/rules.yml; [ "$(find x/.halab-backup/1 -type f | wc -l)" = 1 ])sh";
         QTest::newRow("a rotated secret") << R"sh(
             url=--notifications=https://me:Xk29fjq8Lw@pager.example.org/; write $url; secret=$(echo x/secrets/*/*)

@@ -65,8 +65,12 @@ inline halab::lab::DesignEdit randomFormEdit(const halab::lab::ClusterDesign& de
         {"matchers", {R"(severity="critical")", R"(team=~"a|b", x!="y, z")"}}, {"channel", {"#a", ""}},
         {"to", {"a@example.org"}}, {"from", {"b@example.org"}}, {"smarthost", {"mail.example.org:587"}},
         {"auth_username", {"", "me"}}, {"chat_id", {"-100" + number}}, {"url", {"", "http://tickets.example.org/"}},
-        {"retention", {"240h"}}, {"scrape_interval", {"5s", "45s"}}, {"group_wait", {"20s"}}};
-    DesignPart part{.kind = PartKind(random() % 5)};
+        {"prober", {"box.example.org:9115", "10.2.0.9:80"}}, {"module", {"tcp_connect"}},
+        {"addresses.new", {"", "c" + number + ".example.org:9100"}}, {"labels.new", {"team=db"}},
+        {"rules", {"", "MemoryLow,SiteDown", "DiskAlmostFull,SiteSlow"}}, {"source", {"alertname=A" + number}},
+        {"target", {R"(severity=~"info|warning")"}}, {"equal", {"", "job, instance"}}, {"retention", {"240h"}},
+        {"scrape_interval", {"5s", "45s"}}, {"group_wait", {"20s"}}};
+    DesignPart part{.kind = PartKind(random() % 7)};
     const auto names = listDesignParts(design, part.kind);
     if (!names.empty() && (part.kind == PartKind::Server || random() % 2 == 0))
         part.name = pick(names);

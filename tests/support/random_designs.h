@@ -65,6 +65,11 @@ public:
                 pick({"on-call", "pager", "duty"}), {{"routing", routing}, {"matchers", R"(severity="critical")"}});
         if (oneIn(2))
             apply(addPart(PartKind::Receiver, {{"name", pick({"heartbeat", "snitch"})}, {"service", "heartbeat"}}));
+        if (oneIn(4))
+            apply(addPart(PartKind::Probe,
+                {{"name", "site"}, {"prober", "box.example.org:9115"}, {"addresses", "https://example.org/"}}));
+        if (oneIn(4))
+            apply(addPart(PartKind::Inhibition, {}));
     }
 
     const halab::lab::ClusterDesign& design() const { return m_design; }

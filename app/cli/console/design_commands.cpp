@@ -77,11 +77,15 @@ CommandResponse runExportCommand(const lab::Session& session, const std::string&
     const std::string& labFolder = session.exercise().folder;
     auto inputs = deploy::splitLines(disk.read(labFolder + "/" + convert::importedFromFileName).value_or(""));
     inputs.push_back(labFolder);
-    if (const auto status = checkIsNoInput(folder, inputs); !status)
+    const std::string project = findExportOfDesign(labFolder);
+    if (const auto status = checkIsNoInput(folder, inputs); !status && !isSameFolder(project, folder))
         return rejectCommand(status.error().toString() + ".");
-    const auto deployment = convert::restoreImportedSettings(
-        disk, labFolder, convert::makeDesignDeployment(session.designState({}).design, labFolder));
-    const auto written = deployment ? request.write(*deployment, *target, folder) : std::unexpected(deployment.error());
+    const lab::ClusterDesign design = session.designState({}).design;
+    const auto written =
+        convert::restoreImportedSettings(disk, labFolder, convert::makeDesignDeployment(design, labFolder))
+            .and_then([&](const deploy::Deployment& deployment) {
+                return request.write({deployment, makeDesignFiles(design, labFolder), project}, target, folder);
+            });
     if (!written)
         return rejectCommand(written.error().toString() + ".");
     std::string out = "Exported " + std::to_string(written->writtenCount) + " files to " + folder + ".";

@@ -16,6 +16,7 @@
 #include "convert/lab_folder.h"
 #include "convert/selection.h"
 #include "host/world.h"
+#include "lab/loading/loader.h"
 
 #include <QFileInfo>
 
@@ -48,7 +49,7 @@ void printExportTargets()
 }
 
 struct ExportSource {
-    deploy::Deployment deployment;
+    ExportInput input;
     bool lacksBrokenFile = false;
     std::string pairSuggestion = {};
 };
@@ -70,7 +71,11 @@ Result<ExportSource> readExportSource(const std::string& name, const DeploymentF
         HALAB_TRY(cluster);
         auto restored = convert::restoreImportedSettings(disk, *lab, *cluster);
         HALAB_TRY(restored);
-        return ExportSource{.deployment = std::move(*restored)};
+        const auto exercise = lab::loadExercise(disk, *lab);
+        return ExportSource{.input = {.deployment = std::move(*restored),
+                                .designFiles = exercise ? makeDesignFiles(lab::designOf(*exercise), *lab)
+                                                        : std::map<std::string, std::string>(),
+                                .project = findExportOfDesign(*lab)}};
     }
     if (!isReadablePath(name))
         return std::unexpected(lab.error());
@@ -82,7 +87,7 @@ Result<ExportSource> readExportSource(const std::string& name, const DeploymentF
     HALAB_TRY(selected);
     for (const Error& error : input->errors)
         terminal::error("halab export", error.toString() + "; the export does not include this file");
-    return ExportSource{.deployment = std::move(selected->deployment),
+    return ExportSource{.input = {.deployment = std::move(selected->deployment)},
         .lacksBrokenFile = !input->errors.empty(),
         .pairSuggestion = suggestPair(*input)};
 }
@@ -103,15 +108,19 @@ verdict::TrialProgress makeTrialStatusLine()
 int exportLab(const Arguments& arguments)
 {
     ExportRequest request;
-    std::string target = "compose", folder;
+    std::string target, folder;
     std::vector<std::string> names;
     bool wantsList = false;
     std::vector<std::string> targetNames;
     for (const exports::ExportTarget& candidate : exports::exportTargets())
         targetNames.emplace_back(candidate.name);
     Flags flags("halab export", exportDescription);
-    flags.choice("target", target, targetNames, "How the servers will run. --list describes the targets.");
-    flags.string("output", folder, "The folder to write to. It must be new or empty. Alias: --to.");
+    flags.choice("target", target, targetNames,
+        "How the servers will run. --list describes the targets. Default: compose, or for the design in an export, the "
+        "target of that export.");
+    flags.string("output", folder,
+        "The folder to write to. It must be new or empty, unless you give --replace. With --replace alone, an export "
+        "is written again from the design that it holds. Alias: --to.");
     request.registerFlags(flags);
     flags.boolean("list", wantsList, "List the targets.");
     DeploymentFileOptions fileOptions;
@@ -138,6 +147,10 @@ int exportLab(const Arguments& arguments)
     }
     if (names.size() != 1)
         return reportExportUsageError("one lab or folder is needed");
+    if (folder.empty() && request.mayReplace() && findDesignInExport(names.front()))
+        folder = names.front();
+    if (const auto design = findDesignInExport(names.front()); design && isSameFolder(names.front(), folder))
+        names.front() = *design;
     if (folder.empty())
         return reportExportUsageError("--output=FOLDER is needed");
     if (const auto options = request.options(); !options)
@@ -147,16 +160,22 @@ int exportLab(const Arguments& arguments)
         terminal::error("halab export", error.toString());
         return 1;
     };
-    fileOptions.command = "halab export --target=" + target + " --output=" + quotedForShell(folder);
-    if (const auto status = checkIsNoInput(folder, {findLab(names.front()).value_or(names.front())}); !status)
+    fileOptions.command =
+        "halab export --target=" + (target.empty() ? "compose" : target) + " --output=" + quotedForShell(folder);
+    const std::string inputPath = findLab(names.front()).value_or(names.front());
+    if (const auto status = checkIsNoInput(folder, {inputPath});
+        !status && !isSameFolder(findExportOfDesign(inputPath), folder))
         return reportError(status.error());
     const auto source = readExportSource(names.front(), fileOptions);
     if (!source)
         return reportError(source.error());
-    const auto written =
-        request.write(source->deployment, *exports::findExportTarget(target), folder, makeTrialStatusLine());
-    if (!written)
-        return reportError(written.error());
+    const auto written = request.write(source->input, exports::findExportTarget(target), folder, makeTrialStatusLine());
+    if (!written) {
+        const std::string message = written.error().toString() + '\n'; // a conflict has further lines
+        terminal::error("halab export", message.substr(0, message.find('\n')));
+        terminal::errorPage(message.substr(message.find('\n') + 1));
+        return 1;
+    }
     const exports::ExportResult& exported = written->exported;
     for (const std::string& warning : written->warnings)
         terminal::errorPage("warning: " + warning + "\n");

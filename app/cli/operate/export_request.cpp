@@ -45,6 +45,19 @@ std::string describeUnusedOption(const exports::UnusedOption& unused)
     return flag + " has no effect. " + unused.reason;
 }
 
+/// Completes `options` with the settings of the last export.
+void applyProjectSettings(const exports::ExportOptions& stored, exports::ExportOptions& options)
+{
+    using Options = exports::ExportOptions;
+    for (const auto text : {&Options::name, &Options::nameSpace, &Options::notificationUrl, &Options::heartbeatUrl})
+        if ((options.*text).empty())
+            options.*text = stored.*text;
+    if (options.machineAddresses.empty())
+        options.machineAddresses = stored.machineAddresses;
+    options.keepLabTimings = options.keepLabTimings || stored.keepLabTimings;
+    options.keepsSampleJobs = options.keepsSampleJobs && stored.keepsSampleJobs;
+}
+
 std::vector<std::string> summarizeSavedExport(
     const exports::ExportResult& exported, const SavedExport& saved, const std::string& folder)
 {
@@ -75,8 +88,10 @@ std::vector<std::string> summarizeSavedExport(
 
 void ExportRequest::registerFlags(Flags& flags)
 {
-    flags.boolean("replace", m_mayReplace,
-        "Replace an older export. Your edits are kept or backed up. Other folders must be empty.");
+    flags.boolean(
+        "replace", m_mayReplace, "Update an older export, and merge your edits into it. Other folders must be empty.");
+    flags.choice("on-conflict", m_onConflict, {"stop", "edits", "export"},
+        "Which lines win where your edits and the new export differ. With stop, nothing is written.");
     flags.choice("timing", m_timing, {"production", "lab"},
         "Use production intervals, or keep those in the files. Alias: --timings.");
     flags.strings("machine", m_options.machineAddresses,
@@ -131,29 +146,46 @@ Result<exports::ExportOptions> ExportRequest::options() const
     return options;
 }
 
-Result<WrittenExport> ExportRequest::write(const deploy::Deployment& deployment, const exports::ExportTarget& target,
+Result<WrittenExport> ExportRequest::write(const ExportInput& input, const exports::ExportTarget* target,
     const std::string& folder, const verdict::TrialProgress& progress) const
 {
     auto chosen = options();
     HALAB_TRY(chosen);
     HALAB_TRY(recoverInterruptedWrite(folder));
-    chosen->existingReleases = readExportedReleases(folder);
-    auto exported = convert::exportWithDiagram(deployment, target, *chosen);
+    using enum ConflictChoice;
+    const ExportDestination destination{.folder = folder,
+        .onConflict = m_onConflict == "stop" ? Undecided
+            : m_onConflict == "edits"        ? Edits
+                                             : Generated,
+        .holdsInput = isSameFolder(input.project, folder)};
+    if (const auto stored = destination.holdsInput ? readExportSettings(folder, input.deployment) : std::nullopt;
+        stored && (target == nullptr || target == stored->target)) {
+        target = stored->target;
+        applyProjectSettings(stored->options, *chosen);
+    }
+    chosen->designFiles = input.designFiles;
+    auto exported = convert::exportWithDiagram(input.deployment,
+        target != nullptr ? *target : *exports::findExportTarget("compose"), withEarlierExport(*chosen, destination));
     HALAB_TRY(exported);
     const ExportFolderState state = exportFolderState(folder);
     const bool needsReplaceFlag = !m_mayReplace && state == ExportFolderState::HoldsExport;
+    const auto hasConflicts = [&] { return m_mayReplace && !findExportConflicts(*exported, destination).empty(); };
     // Skip the trial if saving is going to fail.
-    if (m_wantsTrial && !needsReplaceFlag && state != ExportFolderState::Occupied)
+    if (m_wantsTrial && !needsReplaceFlag && state != ExportFolderState::Occupied && !hasConflicts())
         exported = verdict::runExportTrial(std::move(*exported), progress);
-    if (state == ExportFolderState::Free && !isReadableByEveryone(deployment))
+    if (state == ExportFolderState::Free && !isReadableByEveryone(input.deployment))
         HALAB_TRY(makePrivateFolder(folder));
-    auto saved = saveExport(*exported, folder, m_mayReplace);
+    auto saved = saveExport(*exported, destination, m_mayReplace);
     if (!saved && needsReplaceFlag)
         saved.error().message += "; add --replace to overwrite it";
+    else if (!saved && state == ExportFolderState::HoldsExport && hasConflicts())
+        saved.error().message +=
+            "\nMake these lines agree, or choose a side: --on-conflict=edits keeps your lines, and "
+            "--on-conflict=export takes the new ones and backs up your files.";
     HALAB_TRY(saved);
     WrittenExport out{.exported = std::move(*exported)};
     out.hasOpenLosses = out.exported.alertVerdicts.hasLosses() && !m_acceptsLosses;
-    out.writtenCount = out.exported.files.size() - saved->edits.kept.size();
+    out.writtenCount = out.exported.files.size();
     out.summary = summarizeSavedExport(out.exported, *saved, folder);
     out.summary.push_back(out.hasOpenLosses ? "Next: read which alerts are lost in " + folder +
                 "/REPORT.md. To do without them, export again with --replace --accept-lost-alerts."

@@ -18,19 +18,28 @@ struct WrittenExport {
     std::vector<std::string> summary = {}, warnings = {}; ///< Lines for the user.
 };
 
+struct ExportInput {
+    deploy::Deployment deployment;
+    std::map<std::string, std::string> designFiles = {}; ///< See ExportOptions::designFiles.
+    std::string project = {}; ///< The export that holds the design, if there is one.
+};
+
 class ExportRequest {
 public:
     /// Adds all flags but those for the input, the target and the folder. This object must outlive `flags`.
     void registerFlags(Flags& flags);
     /// Returns the options that the parsed flags select, or an error that names the wrong flag.
     Result<exports::ExportOptions> options() const;
-    /// Exports `deployment`, tries the files, and writes them to `folder`.
-    Result<WrittenExport> write(const deploy::Deployment& deployment, const exports::ExportTarget& target,
+    bool mayReplace() const { return m_mayReplace; }
+    /// Exports `input`, tries the files, and writes them to `folder`. If that is the input's project, its last settings
+    /// apply where no flag is given. `target` may be nullptr for that of the project, or else the default one.
+    Result<WrittenExport> write(const ExportInput& input, const exports::ExportTarget* target,
         const std::string& folder, const verdict::TrialProgress& progress = {}) const;
 
 private:
     exports::ExportOptions m_options;
-    std::string m_timing = "production", m_prometheusRelease, m_alertmanagerRelease, m_debianRelease;
+    std::string m_timing = "production", m_onConflict = "stop", m_prometheusRelease, m_alertmanagerRelease,
+                m_debianRelease;
     bool m_mayReplace = false, m_wantsTrial = true, m_acceptsLosses = false;
 };
 

@@ -1,10 +1,7 @@
 #include "common/output/output_folder.h"
 
-#include "base/edit/line_diff.h"
-#include "base/hash.h"
 #include "base/i18n.h"
 #include "base/text.h"
-#include "common/output/renamed_outputs.h"
 #include "host/loopback/file_transaction.h"
 #include "host/world.h"
 
@@ -19,48 +16,9 @@ namespace {
 
 using TextsByPath = std::map<std::string, std::string>;
 
-/// The first line of a list of checksums. The other lines have the format of sha256sum.
-constexpr std::string_view checksumsHeader = "# halab-checksums 1\n";
-
 /// Appended to the name of a backup folder to name the list of files that the change added. The list is kept outside
 /// the folder, so that restoring the backup does not copy it into the project.
 constexpr std::string_view newFilesSuffix = ".new-files";
-
-/// Returns no checksums if the list is missing or has another version, so that every changed file is backed up.
-TextsByPath readChecksums(const Disk& disk, const std::string& path)
-{
-    TextsByPath out;
-    if (const auto text = disk.read(path); text && text->starts_with(checksumsHeader))
-        for (const std::string& line : splitAt(*text, '\n'))
-            if (const auto gap = line.find("  "); gap != std::string::npos)
-                out[line.substr(gap + 2)] = line.substr(0, gap);
-    return out;
-}
-
-/// Returns the content of `path` if neither the previous version nor `change` has generated it.
-Result<std::optional<std::string>> readEditedContent(
-    const Disk& disk, const std::string& path, const FileChange& change, const std::string& previousChecksum)
-{
-    if (const auto file = disk.follow(path); !file || !file->isRegular)
-        return std::nullopt;
-    auto content = disk.read(path);
-    HALAB_TRY(content);
-    if (change.content == std::string_view(*content) || sha256Hex(*content) == previousChecksum)
-        return std::nullopt;
-    return std::move(*content);
-}
-
-/// Returns the user's version of a file, if the generated one has changed at most in the names of machines.
-std::optional<std::string> carryEdits(const std::optional<std::string>& edited, const FileChange& change,
-    const std::string& previousChecksum, const RenamedOutputs& renamed)
-{
-    if (!edited || !change.content)
-        return std::nullopt;
-    const std::string generated(*change.content), former = renamed.withFormerNames(generated);
-    if (sha256Hex(generated) == previousChecksum)
-        return edited;
-    return sha256Hex(former) == previousChecksum ? edit::mergeLineChanges(*edited, former, generated) : std::nullopt;
-}
 
 std::string findUnusedBackupFolder(const Disk& disk, const std::string& root)
 {
@@ -137,55 +95,46 @@ Result<std::string> writeBackup(const std::string& folder, const std::map<std::s
 }
 
 Result<PreservedEdits> writeOutputFolder(
-    const std::string& folder, const FileChanges& files, std::string_view secretsFolder, OutputLayout layout)
+    const std::string& folder, const FileChanges& files, const OutputOptions& options)
 {
-    const auto machine = makeMachineHost();
-    const Disk& disk = machine->host().disk();
-    const std::string root = folder + '/', publicList = root + std::string(outputChecksumsName),
-                      secretList = root + std::string(secretsFolder) + std::string(outputChecksumsName);
-    auto previous = readChecksums(disk, publicList);
-    previous.merge(readChecksums(disk, secretList));
-
-    const RenamedOutputs renamed(layout == OutputLayout::ByMachine ? previous : TextsByPath(), files);
+    const auto merged = mergeOutput(folder, files, options);
+    HALAB_TRY(merged);
+    if (!merged->conflicts.empty())
+        return fail(ErrorKind::InvalidInput,
+            I18n::tr("Nothing was written, because your edits conflict with the new export:") + '\n' +
+                merged->conflicts);
+    const std::string root = folder + '/';
     PreservedEdits out{.kept = {},
         .backedUp = {},
-        .backupFolder = findUnusedBackupFolder(disk, root),
-        .formerNames = renamed.formerNames()};
-    TextsByPath lists, backups, merged;
+        .backupFolder = findUnusedBackupFolder(makeMachineHost()->host().disk(), root),
+        .formerNames = merged->formerNames};
     FileChanges changes;
-    for (const auto& [path, change] : files.files) {
-        const auto checksum = change.content ? sha256Hex(*change.content) : std::string();
-        if (change.content) {
-            const auto& list = path.starts_with(secretsFolder) ? secretList : publicList;
-            lists.try_emplace(list, checksumsHeader).first->second += checksum + "  " + path + '\n';
-        }
-        const std::string source = disk.exists(root + path) ? path : renamed.formerPathOf(path);
-        auto edited = readEditedContent(disk, root + source, change, previous[source]);
-        HALAB_TRY(edited);
-        if (source != path && disk.exists(root + source))
-            changes.files[root + source] = {};
-        if (auto text = carryEdits(*edited, change, previous[source], renamed)) {
-            out.kept.push_back(path);
-            if (source != path || text != *edited)
-                (changes.files[root + path] = change).content = merged[path] = std::move(*text);
-            continue;
-        }
-        if (*edited) {
-            out.backedUp.push_back(source);
-            backups[root + out.backupFolder + '/' + source] = std::move(**edited);
-        }
+    for (const std::string& path : merged->movedPaths)
+        changes.files[root + path] = {};
+    for (const auto& [path, change] : files.files)
         changes.files[root + path] = change;
+    for (const auto& [path, text] : merged->editedTexts) {
+        FileChange& change = changes.files[root + path];
+        change.content = text;
+        if (QFileInfo::exists(QString::fromStdString(root + path))) // The user may have narrowed its permissions.
+            change.permissions.reset();
+        if (!isOutputMetadata(path))
+            out.kept.push_back(path);
     }
-
-    for (const auto& [path, content] : lists)
-        changes.files[path] = {content, path == publicList ? 0644 : 0600};
+    for (const auto& [path, text] : merged->records)
+        changes.files[root + path] = {text, path.contains('/') ? 0600 : 0644};
+    TextsByPath backups;
+    for (const auto& [path, text] : merged->replacedTexts) {
+        out.backedUp.push_back(path);
+        backups[root + out.backupFolder + '/' + path] = text;
+    }
     HALAB_TRY(applyWithBackups(folder, std::move(changes), backups, {.mergedFolders = out.formerNames}));
     return out;
 }
 
 bool isOutputMetadata(std::string_view path)
 {
-    return path.starts_with(outputBackupName) || path.ends_with(outputChecksumsName);
+    return path.starts_with(".halab-") || path.ends_with(outputChecksumsName);
 }
 
 std::vector<std::string> describePreservedEdits(const PreservedEdits& edits, const std::string& folder)
@@ -195,7 +144,7 @@ std::vector<std::string> describePreservedEdits(const PreservedEdits& edits, con
     for (const auto& [name, formerName] : edits.formerNames)
         lines.push_back(formatText(I18n::tr("The files of %1 are now those of %2."), {formerName, name}));
     if (!edits.kept.empty())
-        lines.push_back(I18n::tr("Kept the files that only you have changed. Your changes were not checked:"));
+        lines.push_back(I18n::tr("Kept your edits in these files:"));
     for (const auto& path : edits.kept)
         lines.push_back("  " + folder + '/' + path);
     if (!edits.backedUp.empty())

@@ -65,11 +65,4 @@ std::string RenamedOutputs::formerPathOf(const std::string& path) const
     return found == m_formerNames.end() ? path : found->second + path.substr(found->first.size());
 }
 
-std::string RenamedOutputs::withFormerNames(std::string text) const
-{
-    for (const auto& [name, formerName] : m_formerNames)
-        replaceAll(text, name, formerName);
-    return text;
-}
-
 } // namespace halab::app

@@ -19,8 +19,6 @@ public:
     const std::map<std::string, std::string>& formerNames() const { return m_formerNames; }
     /// Returns the path that a file had in the previous version.
     std::string formerPathOf(const std::string& path) const;
-    /// Returns a generated text as it would be without the renaming.
-    std::string withFormerNames(std::string text) const;
 
 private:
     std::map<std::string, std::string> m_formerNames;

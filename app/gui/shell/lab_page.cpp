@@ -18,10 +18,12 @@
 #include "gui/operate/editor/edit_commands.h"
 #include "gui/session/lab_controller.h"
 #include "gui/shell/calm_view.h"
+#include "gui/shell/clusters/alert_following.h"
 #include "gui/shell/clusters/cluster_editing.h"
 #include "gui/shell/clusters/cluster_tools.h"
 #include "gui/shell/clusters/design_bars.h"
 #include "gui/shell/clusters/side_panel.h"
+#include "gui/shell/clusters/way_bar.h"
 #include "gui/shell/failure_page.h"
 #include "gui/shell/incident_controls.h"
 #include "gui/shell/lab_status.h"
@@ -112,13 +114,13 @@ LabPage::~LabPage() = default;
 void LabPage::buildLayout()
 {
     auto* canvas = m_run->canvasColumn();
-    canvas->insertWidget(0, m_cluster->designPalette());
-    canvas->addWidget(m_cluster->verdictBar());
+    m_run->canvasRow()->insertWidget(0, m_cluster->designPalette());
+    canvas->addWidget(m_cluster->following().bar());
     m_cluster->designPalette()->hide();
-    m_cluster->verdictBar()->hide();
-    m_message->placeIn(*canvas, 1);
+    m_cluster->following().bar()->hide();
+    m_message->placeIn(*canvas, 0);
     auto* caption = new CaptionStrip(m_controller, m_run->canvas()->parentWidget());
-    canvas->insertWidget(2, caption);
+    canvas->insertWidget(1, caption);
     m_run->canvas()->addWidget(m_failure);
     connect(rewind(), &RewindController::moved, caption, [this, caption] { caption->setLive(rewind()->isLive()); });
     connect(caption, &CaptionStrip::presentRequested, m_momentHold, &MomentHold::release);
@@ -145,7 +147,7 @@ void LabPage::buildLayout()
         else if (m_cluster->isCluster())
             m_message->placeOver(*m_run->canvas());
         else
-            m_message->placeIn(*canvas, 1);
+            m_message->placeIn(*canvas, 0);
     };
     connect(panes(), &LabPanes::arranged, this, placeMessages);
     connect(m_cluster, &ClusterTools::kindChanged, this, placeMessages);

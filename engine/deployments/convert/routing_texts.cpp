@@ -297,7 +297,7 @@ std::string describeLosses(const AlertRouting& before, const std::vector<Routing
 std::string describePartEffect(const AlertRouting& routing, const lab::DesignPart& part)
 {
     using enum lab::PartKind;
-    if (!lab::serverKindOf(part.kind))
+    if (!lab::serverKindOf(part.kind) || part.kind == Inhibition)
         return {};
     AlertSelection arrivals;
     std::set<std::string> receivers;
@@ -307,7 +307,8 @@ std::string describePartEffect(const AlertRouting& routing, const lab::DesignPar
             if (part.kind == Receiver && routing.receiversOf(alert).contains(part.name))
                 arrivals[i].insert(k);
             if ((part.kind == Rule && routing.rules[i].name == part.name) ||
-                (part.kind == Targets && alert.targets && routing.targets[*alert.targets].job == part.name))
+                ((part.kind == Targets || part.kind == Probe) && alert.targets &&
+                    routing.targets[*alert.targets].job == part.name))
                 receivers.merge(routing.receiversOf(alert));
         }
     if (part.kind == Receiver)

@@ -24,12 +24,12 @@ std::string asShellWord(const std::string& name)
     return out;
 }
 
-/// Returns the machine and zone that the server has in a cluster designed in HA Lab, with sanitized names. Returns an
-/// empty placement for any other server, because the export is meant to improve on an existing deployment's placement.
+/// Returns the machine and zone that the server has in a design or in an earlier export, with sanitized names. Returns
+/// an empty placement for any other server, because the export is meant to improve on an existing deployment's
+/// placement.
 deploy::ServerPlacement designedPlacement(const PlannedServer& member)
 {
-    const bool isDesigned =
-        member.server != nullptr && member.server->placement.source == deploy::ServerPlacement::Source::Design;
+    const bool isDesigned = member.server != nullptr && member.keepsPlacement;
     deploy::ServerPlacement out = isDesigned ? member.server->placement : deploy::ServerPlacement{};
     out.zone = asShellWord(out.zone);
     out.machine = escapeLineForDisplay(out.machine);
@@ -73,22 +73,6 @@ void assignGroupToMachines(ServerGroup& group, std::vector<deploy::ServerPlaceme
             machines.push_back({.zone = zone});
         taken.insert(member->machineIndex = freeIndex);
     }
-}
-
-/// Returns the machines of `plan`. Those of an earlier export for several machines keep their names.
-std::vector<deploy::ServerPlacement> withEarlierNames(const ExportPlan& plan, const deploy::Deployment& input)
-{
-    auto out = plan.machinePlacements;
-    const auto isNamed = [](const PlannedServer& member) { // A single Docker host has a description instead.
-        return member.server != nullptr && member.server->placement.source == deploy::ServerPlacement::Source::Files &&
-            lab::parseHostAlias(member.server->placement.machine);
-    };
-    if (!input.isExport())
-        return out;
-    for (const PlannedServer& member : plan.prometheus.members)
-        if (isNamed(member) && out[member.machineIndex].machine.empty())
-            out[member.machineIndex].machine = member.server->placement.machine;
-    return out;
 }
 
 /// Names each machine as in the design, as far as that is a safe and unique file name. Numbers the others.
@@ -138,10 +122,18 @@ const PlannedServer* ServerGroup::memberOnMachine(std::size_t machine) const
 
 void assignMachines(ExportPlan& plan, const deploy::Deployment& input)
 {
+    using enum deploy::ServerPlacement::Source;
+    const bool isExport = input.isExport();
+    for (ServerGroup* group : {&plan.prometheus, &plan.alertmanager})
+        for (PlannedServer& member : group->members)
+            if (member.server != nullptr) // A single Docker host has a description instead of a name.
+                member.keepsPlacement = member.server->placement.source == Design ||
+                    (isExport && member.server->placement.source == Files &&
+                        lab::parseHostAlias(member.server->placement.machine));
     addDesignedMachines(plan);
     assignGroupToMachines(plan.prometheus, plan.machinePlacements);
     assignGroupToMachines(plan.alertmanager, plan.machinePlacements);
-    plan.machineNames = chooseMachineNames(withEarlierNames(plan, input));
+    plan.machineNames = chooseMachineNames(plan.machinePlacements);
     plan.machineAddresses = chooseMachineAddresses(plan);
 }
 
@@ -180,13 +172,18 @@ void reportPlacementChanges(const ExportTarget& target, const ExportPlan& plan, 
         out.changeNotes.push_back("These machine names cannot be file names: " + joined(renamed) + ".");
 }
 
-std::string zoneSpreadYaml(const ServerGroup& group, std::string_view selector, std::size_t indent)
+std::size_t countZones(const ServerGroup& group)
 {
     std::set<std::string> zones;
     for (const PlannedServer& member : group.members)
         if (member.server != nullptr && !member.server->placement.zone.empty())
             zones.insert(member.server->placement.zone);
-    if (zones.size() < 2)
+    return zones.size();
+}
+
+std::string zoneSpreadYaml(const ServerGroup& group, std::string_view selector, std::size_t indent)
+{
+    if (countZones(group) < 2)
         return {};
     constexpr std::string_view text =
         R"(@_@# Spreads the pods evenly over the zones. With fewer than @N@ zones, some pods never start.
@@ -199,7 +196,8 @@ std::string zoneSpreadYaml(const ServerGroup& group, std::string_view selector, 
 @_@    matchLabels: @SELECTOR@
 )";
     return fillPlaceholders(text,
-        {{"_", std::string(indent, ' ')}, {"N", std::to_string(zones.size())}, {"SELECTOR", std::string(selector)}});
+        {{"_", std::string(indent, ' ')}, {"N", std::to_string(countZones(group))},
+            {"SELECTOR", std::string(selector)}});
 }
 
 } // namespace halab::exports

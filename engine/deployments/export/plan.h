@@ -79,6 +79,7 @@ struct PlannedServer {
     /// The machine on which this server runs, as an index into ExportPlan::machineAddresses. A machine has at most one
     /// server of each kind.
     std::size_t machineIndex = 0;
+    bool keepsPlacement = false; ///< True if a design or an earlier export has chosen its machine.
 };
 
 /// The files that one server reads, with paths relative to its configuration folder. prometheus.yml or alertmanager.yml
@@ -233,6 +234,8 @@ void reportPlacementChanges(const ExportTarget& target, const ExportPlan& plan, 
 /// Returns topologySpreadConstraints for the group's pods, which `selector` selects. Returns an empty
 /// string unless the group spans several zones.
 std::string zoneSpreadYaml(const ServerGroup& group, std::string_view selector, std::size_t indent);
+/// Returns the number of zones that the group's servers have in the input.
+std::size_t countZones(const ServerGroup& group);
 /// Sets the group's resources, volume and environment variables. See sizing.cpp.
 void planSizing(ExportPlan& plan, ServerGroup& group);
 /// Sets `group.web`. Returns an error if the target cannot protect the servers as they are protected now.

@@ -10,6 +10,7 @@
 #include "export/documents/route_examples.h"
 #include "export/documents/shipped_tests.h"
 #include "export/plan.h"
+#include "export/project.h"
 #include "export/review/changes.h"
 #include "export/review/lost_alerts.h"
 #include "export/review/missing_values.h"
@@ -126,7 +127,9 @@ Status verifyNoSecrets(const ExportResult& exported, const ExportPlan& plan)
     const auto secrets = plan.redactor.secrets();
     for (const ExportedFile& file : exported.files)
         if (!file.isSecret())
-            HALAB_TRY(secrets.verifyAbsent(deploy::textOf(file.lines), file.path));
+            HALAB_TRY(secrets.verifyAbsent(file.generatedText.value_or(deploy::textOf(file.lines)), file.path));
+    for (const auto& [path, text] : exported.projectFiles)
+        HALAB_TRY(secrets.verifyAbsent(text, path));
     return {};
 }
 
@@ -198,6 +201,15 @@ void reportOmittedSamples(const SampleTargets& samples, ExportResult& out)
                     joined(samples.wholeJobs, ", ", markdownCode) + "."));
 }
 
+/// Gives the plan the merged alertmanager.yml, from which the route tests and the test alerts are derived.
+void adoptEditedRoutes(const ExportResult& exported, ExportPlan& plan)
+{
+    for (ConfigFiles& planned : plan.alertmanager.files)
+        for (const ExportedFile& file : exported.files)
+            if (file.generatedText && *file.generatedText == deploy::textOf(planned.back().lines))
+                planned.back().lines = file.lines;
+}
+
 /// Returns the texts of the servers' files.
 std::vector<std::string> plannedTexts(const ExportPlan& plan)
 {
@@ -257,7 +269,7 @@ const ExportTarget* findExportTarget(std::string_view name)
 
 deploy::DeploymentInput readExportBack(const ExportResult& exported)
 {
-    std::map<std::string, std::string> texts;
+    std::map<std::string, std::string> texts = exported.ownFiles;
     for (const ExportedFile& file : exported.files)
         if (!file.isSecret())
             texts[file.path] = deploy::textOf(file.lines);
@@ -279,7 +291,7 @@ Result<ExportResult> exportDeployment(
             .comments = redact::CommentHandling::Redact,
             .placeholder = std::string(secretPlaceholder)});
     redactFlags(source, redactor);
-    const auto plan = makeExportPlan(source, platformTraitsOf(target, options), options, std::move(redactor));
+    auto plan = makeExportPlan(source, platformTraitsOf(target, options), options, std::move(redactor));
     HALAB_TRY(plan);
     ExportResult out;
     out.omissionNotes = plan->omissionNotes;
@@ -289,6 +301,10 @@ Result<ExportResult> exportDeployment(
     target.write(*plan, out);
     reportPlacementChanges(target, *plan, out);
     completeRunbook(target, *plan, out.runbook);
+    out.projectFiles = makeProjectFiles(target, *plan);
+    if (options.mergeEdits)
+        HALAB_TRY(options.mergeEdits(out));
+    adoptEditedRoutes(out, *plan);
     out.missingValues = findMissingValues(*plan, out.files);
     out.suspectedSecrets = findSuspectedSecrets(*plan, out.files);
     addUnreachableAddresses(*plan, out.missingValues, out.trialPlan);

@@ -13,6 +13,8 @@
 #include "export/trial_plan.h"
 #include "lint/finding.h"
 
+#include <functional>
+#include <map>
 #include <optional>
 #include <span>
 #include <string>
@@ -27,6 +29,8 @@ namespace halab::exports {
 
 inline constexpr std::string_view defaultExportNamespace = "monitoring";
 inline constexpr std::string_view exportSecretsFolder = "secrets/"; ///< Ignored by git.
+
+struct ExportResult;
 
 /// The user's choices for an export.
 struct ExportOptions {
@@ -44,6 +48,9 @@ struct ExportOptions {
     bool needsDebian12 = false; ///< The user asks for Debian 12, even if the input or an existing export needs 13.
     ReleaseChoice existingReleases = {}; ///< Those of the export that this one replaces. It is not downgraded unasked.
     bool keepsSampleJobs = true; ///< If false, the targets that exist only in the lab are not scraped.
+    std::map<std::string, std::string> designFiles = {}; ///< If the input is a design, the files of its lab folder.
+    /// Called before the files are judged. It may merge the user's edits into them, and set ExportResult::ownFiles.
+    std::function<Status(ExportResult&)> mergeEdits = {};
 };
 
 /// Returns an error unless `address` is an IPv4 or IPv6 address. The message does not repeat the value.
@@ -60,6 +67,7 @@ struct ExportedFile {
     deploy::AnnotatedLines lines = {};
     bool isGenerated = true; ///< If false, this is one of the user's files, with any edited lines marked.
     bool isScript = false;
+    std::optional<std::string> generatedText = {}; ///< Set if `lines` also have the edits of the user.
 
     /// Returns whether the file holds a secret that the user gave for this export.
     bool isSecret() const { return path.starts_with(exportSecretsFolder); }
@@ -79,6 +87,8 @@ struct UnusedOption {
 /// The files of an export, with notes and instructions for the user.
 struct ExportResult {
     std::vector<ExportedFile> files; ///< The generated files, sorted by path.
+    std::map<std::string, std::string> projectFiles; ///< See project.h.
+    std::map<std::string, std::string> ownFiles; ///< What the user has added to the folder. It is read with `files`.
     Runbook runbook;
     std::vector<MissingValue> missingValues;
     std::vector<ExportedLine> suspectedSecrets; ///< Lines that were kept, although they may hold a secret.

@@ -180,8 +180,8 @@ private Q_SLOTS:
         select("app");
         m_student->key(Qt::Key_L);
         m_student->key(Qt::Key_Delete);
-        QVERIFY(showsLink("prometheus-3", "app", LinkLayer::Scrape, false)); // the replicas share the file
         QVERIFY(showsLink("prometheus-1", "app", LinkLayer::Scrape, false));
+        QVERIFY(showsLink("prometheus-3", "app", LinkLayer::Scrape)); // although the replicas shared the file
         m_lab->pictures("drawing-deleted-link");
         m_student->key(Qt::Key_C);
         QVERIFY(m_student->waitFor([] { return QApplication::activePopupWidget() != nullptr; }));
@@ -245,6 +245,8 @@ private Q_SLOTS:
         QCOMPARE(m_student->find<WrapLabel>("verdictSentence")->text(), sentence);
         QCOMPARE(m_student->find<ElidedLabel>("verdict")->text(), sentence);
         const auto cards = liveVerdict().view().cards();
+        for (const auto& card : cards)
+            qInfo() << card.title << card.cause;
         QCOMPARE(cards.size(), 1);
         QVERIFY2(cards.front().cause.contains("sends no alerts to alertmanager-2"), qPrintable(cards.front().cause));
         QVERIFY(

@@ -216,7 +216,7 @@ private Q_SLOTS:
             drag(*tile, lab.page().topology()->mapToGlobal(QPoint(100, 100)));
             QVERIFY2(student.waitFor([&] { return running() > before; }), student.story());
         }
-        QCOMPARE(dragged, 3);
+        QCOMPARE(dragged, 2);
     }
 
     /// Insert focuses the tiles that add nodes, and Enter adds a node. M opens the node's menu, in which F removes the
@@ -229,7 +229,7 @@ private Q_SLOTS:
         QVERIFY2(student.waitFor([&] { return isRunning(student, "alertmanager-1"); }), student.story());
         lab.page().topology()->setFocus();
         student.key(Qt::Key_Insert);
-        QCOMPARE(QApplication::focusWidget()->objectName(), QStringLiteral("add:machine"));
+        QCOMPARE(QApplication::focusWidget()->objectName(), QStringLiteral("add:targets"));
         QVERIFY(student.tabToName(QStringLiteral("add:alertmanager")));
         student.key(Qt::Key_Return);
         QVERIFY2(student.waitFor([&] { return isRunning(student, "alertmanager-2"); }), student.story());

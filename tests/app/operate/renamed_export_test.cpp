@@ -39,7 +39,7 @@ private Q_SLOTS:
         const auto save = [&] {
             const auto exported = exports::exportDeployment(
                 convert::makeDesignDeployment(design, "/lab"), *exports::findExportTarget(target.toStdString()), {});
-            return app::saveExport(exported.value(), folder.path().toStdString(), true).value();
+            return app::saveExport(exported.value(), {.folder = folder.path().toStdString()}, true).value();
         };
         save();
         // For Debian, this reverses the order of the machines. With Compose, that would change their variables, too.

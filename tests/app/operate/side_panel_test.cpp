@@ -10,9 +10,12 @@
 #include "gui/operate/editor/changes_view.h"
 #include "gui/operate/editor/settings_form.h"
 #include "gui/operate/editor/topology_editor.h"
+#include "gui/operate/export/pair_list.h"
+#include "gui/shell/clusters/alert_following.h"
 #include "gui/shell/clusters/cluster_editing.h"
 #include "gui/shell/clusters/cluster_tools.h"
 #include "gui/shell/clusters/side_panel.h"
+#include "gui/shell/menus/node_commands.h"
 #include "pairing/pair_inputs.h"
 #include "support/company_design.h"
 #include "support/registry.h"
@@ -163,6 +166,61 @@ private Q_SLOTS:
         m_student->find("field:name")->setFocus();
         m_student->key(Qt::Key_Z, Qt::ControlModifier);
         QVERIFY(reachesStep(steps - 1));
+    }
+
+    void firedAlertArrivesWhileAServerIsDown()
+    {
+        openCompanyDesign();
+        QVERIFY(view().width() * view().height() * 2 >= 1366 * 768);
+        PairList& list = tools().following().list();
+        const auto follows = [&](const char* rule) {
+            return tools().following().way() != nullptr && tools().following().way()->title == rule;
+        };
+        list.setFocus();
+        for (int i = 0; i < list.count() && !follows("ShopDown"); ++i)
+            m_student->key(Qt::Key_Down);
+        QVERIFY(follows("ShopDown"));
+        QCOMPARE(joined(view().wayCards().value(), " "),
+            "alertmanager-1 alertmanager-2 on-call prometheus-1 prometheus-2 shop");
+        QVERIFY(m_student->find<WrapLabel>("waySentence")->text().startsWith("Reaches on-call"));
+        m_lab->pictures("design-way");
+        m_lab->page().nodeCommands()->perform(
+            {.fault = "kill", .node = "alertmanager-1", .otherNode = {}, .machineOrZone = {}});
+        m_student->click(m_student->find("fireWay"));
+        QVERIFY(m_student->waitFor([&] { return view().snapshot()->node("on-call")->notificationsFiring > 0; }));
+        QCOMPARE(view().snapshot()->node("team")->notificationsFiring, 0);
+        m_student->click(m_student->find("fireWay"));
+        QVERIFY(m_student->waitFor([&] { return view().snapshot()->manualAlerts.empty(); }));
+        list.setFocus();
+        m_student->key(Qt::Key_Escape);
+        QVERIFY(!view().wayCards());
+    }
+
+    void deletesOnlyTheChosenLinkAndNamesWhatElseWouldGo()
+    {
+        openCompanyDesign();
+        const std::size_t steps = state().undoCount;
+        auto links = listDesignLinks(state().nodes);
+        const auto link = std::ranges::find(links, lab::LinkLayer::Alert, &lab::DesignLink::layer);
+        tools().editing().request(makeLinkEdit(lab::DesignEdit::unlink, *link));
+        QVERIFY(reachesStep(steps + 1));
+        links.erase(link);
+        QVERIFY(listDesignLinks(state().nodes) == links);
+        tools().editing().request({.verb = lab::DesignEdit::remove, .name = "prometheus-1"});
+        QVERIFY(reachesStep(steps + 2));
+        tools().editing().request({.verb = lab::DesignEdit::remove, .name = "prometheus-2"});
+        QVERIFY(answer("yes").contains("Rule: ShopDown"));
+    }
+
+    void largeDesignFoldsItsReplicasAndStaysReadable()
+    {
+        open(clusterFromCounts({.prometheus = 8, .alertmanagers = 9, .machines = 9, .zones = 3}));
+        QVERIFY(showsCard("alertmanager-9"));
+        m_student->rest();
+        QCOMPARE(std::ranges::count(view().plan().nodes, lab::NodeKind::Alertmanager, &lab::NodeView::kind), 3);
+        QVERIFY(view().scale() * QFontInfo(view().cardStyle().nameFont()).pixelSize() >= 11);
+        for (const auto& node : view().plan().nodes)
+            QVERIFY2(QRectF(view().rect()).contains(view().cardRect(node.name.c_str())), node.name.c_str());
     }
 
     void saysWhatAFormOrAMoveTakesFromThePager()

@@ -1,7 +1,7 @@
 // Compares a design's table of routes with the real amtool, and tests its ready-made rules with the real promtool.
 
 #include "base/text.h"
-#include "cluster/design/forms/host_rules.h"
+#include "cluster/design/forms/ready_made_rules.h"
 #include "convert/design_deployment.h"
 #include "convert/routing_losses.h"
 #include "deploy/sources/source.h"
@@ -199,13 +199,18 @@ private Q_SLOTS:
         QVERIFY(applied >= 30 && lossy >= 10);
     }
 
-    void hostRulesFireOnlyForTheirFault()
+    void readyMadeRulesFireOnlyForTheirFault()
     {
         if (test::findInstalledProgram("promtool").isEmpty())
             QSKIP("promtool is not installed");
         lab::ClusterDesign design;
-        for (const lab::HostRule& rule : lab::hostRules)
+        QByteArray otherAlerts; // The faults of a host have instances of their own.
+        for (const lab::ReadyMadeRule& rule : lab::readyMadeRules) {
             QVERIFY(applyDesignEdit(design, test::addPart(lab::PartKind::Rule, {{"preset", rule.name}})));
+            if (rule.exporter != "node")
+                otherAlerts +=
+                    "    - {labels: '{alertname=\"" + QByteArray(rule.name) + "\", instance=\"bad\"}', value: 1}\n";
+        }
         test::writeFile(
             m_folder.filePath("rules.yml"), design.nodes.front().files.at("/etc/prometheus/rules.yml").c_str());
         test::writeFile(m_folder.filePath("tests.yml"), R"(rule_files: [rules.yml]
@@ -233,6 +238,48 @@ tests:
   - {series: 'node_timex_offset_seconds{instance="fine"}', values: 0.01x70}
   - {series: 'node_timex_sync_status{instance="free"}', values: 0x70}
   - {series: 'node_timex_offset_seconds{instance="behind"}', values: -2x70}
+  - {series: 'windows_logical_disk_free_bytes{instance="fine"}', values: 50x70}
+  - {series: 'windows_logical_disk_free_bytes{instance="bad"}', values: 5x70}
+  - {series: 'windows_logical_disk_size_bytes{instance="fine"}', values: 100x70}
+  - {series: 'windows_logical_disk_size_bytes{instance="bad"}', values: 100x70}
+  - {series: 'windows_cpu_time_total{instance="fine", core="0", mode="idle"}', values: 0+30x70}
+  - {series: 'windows_cpu_time_total{instance="bad", core="0", mode="idle"}', values: 0+3x70}
+  - {series: 'pg_up{instance="fine"}', values: 1x70}
+  - {series: 'pg_up{instance="bad"}', values: 0x70}
+  - {series: 'pg_replication_lag_seconds{instance="fine"}', values: 5x70}
+  - {series: 'pg_replication_lag_seconds{instance="bad"}', values: 90x70}
+  - {series: 'pg_stat_database_deadlocks{instance="fine"}', values: 9x70}
+  - {series: 'pg_stat_database_deadlocks{instance="bad"}', values: 0+1x70}
+  - {series: 'mysql_up{instance="fine"}', values: 1x70}
+  - {series: 'mysql_up{instance="bad"}', values: 0x70}
+  - {series: 'mysql_global_status_threads_connected{instance="fine"}', values: 50x70}
+  - {series: 'mysql_global_status_threads_connected{instance="bad"}', values: 90x70}
+  - {series: 'mysql_global_variables_max_connections{instance="fine"}', values: 100x70}
+  - {series: 'mysql_global_variables_max_connections{instance="bad"}', values: 100x70}
+  - {series: 'redis_up{instance="fine"}', values: 1x70}
+  - {series: 'redis_up{instance="bad"}', values: 0x70}
+  - {series: 'redis_memory_used_bytes{instance="fine"}', values: 95x70}
+  - {series: 'redis_memory_used_bytes{instance="bad"}', values: 95x70}
+  - {series: 'redis_memory_max_bytes{instance="fine"}', values: 0x70}
+  - {series: 'redis_memory_max_bytes{instance="bad"}', values: 100x70}
+  - {series: 'nginx_up{instance="fine"}', values: 1x70}
+  - {series: 'nginx_up{instance="bad"}', values: 0x70}
+  - {series: 'nginx_connections_accepted{instance="fine"}', values: 0+60x70}
+  - {series: 'nginx_connections_accepted{instance="bad"}', values: 0+60x70}
+  - {series: 'nginx_connections_handled{instance="fine"}', values: 0+60x70}
+  - {series: 'nginx_connections_handled{instance="bad"}', values: 0+50x70}
+  - {series: 'probe_success{instance="fine"}', values: 1x70}
+  - {series: 'probe_success{instance="bad"}', values: 0x70}
+  - {series: 'probe_duration_seconds{instance="fine"}', values: 0.3x70}
+  - {series: 'probe_duration_seconds{instance="bad"}', values: 3x70}
+  - {series: 'probe_ssl_earliest_cert_expiry{instance="fine"}', values: 2600000x70}
+  - {series: 'probe_ssl_earliest_cert_expiry{instance="bad"}', values: 600000x70}
+  - {series: 'container_oom_events_total{instance="fine"}', values: 3x70}
+  - {series: 'container_oom_events_total{instance="bad"}', values: 0x65 1x5}
+  - {series: 'container_cpu_cfs_throttled_periods_total{instance="fine"}', values: 0+60x70}
+  - {series: 'container_cpu_cfs_throttled_periods_total{instance="bad"}', values: 0+400x70}
+  - {series: 'container_cpu_cfs_periods_total{instance="fine"}', values: 0+600x70}
+  - {series: 'container_cpu_cfs_periods_total{instance="bad"}', values: 0+600x70}
   promql_expr_test:
   - expr: count by (alertname, instance) (ALERTS{alertstate="firing"})
     eval_time: 70m
@@ -242,7 +289,7 @@ tests:
     - {labels: '{alertname="MemoryLow", instance="low"}', value: 1}
     - {labels: '{alertname="ClockNotSynchronized", instance="free"}', value: 1}
     - {labels: '{alertname="ClockNotSynchronized", instance="behind"}', value: 1}
-)");
+)" + otherAlerts);
         const auto real =
             test::run(test::findInstalledProgram("promtool"), {"test", "rules", m_folder.filePath("tests.yml")});
         QVERIFY2(real.code == 0, (real.out + real.err).constData());

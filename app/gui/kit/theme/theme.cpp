@@ -342,6 +342,7 @@ QFrame#hairline { background: @line; }
 QFrame#canvasBar, QWidget#canvasPage, QFrame#bottomPane[look="blank"], QSplitter[look="blank"]::handle:vertical { background: @canvas; }
 QMenuBar { background: @panel; color: @muted; border: none; padding: 2px 6px; }
 QMenuBar::item { background: transparent; padding: 3px 8px; border-radius: 5px; }
+QFrame#designPalette { background: @panel; border: none; border-right: 1px solid @line; }
 QToolButton#qt_menubar_ext_button { border: none; padding: 0; min-height: 0; min-width: 0; }
 QMenuBar::item:selected { background: @soft; color: @text; }
 QFrame[card="true"] { background: @panel; border: 1px solid @line; border-radius: 12px; }
@@ -362,8 +363,8 @@ QPushButton:focus, QToolButton:focus, QComboBox:focus, QLineEdit:focus, QPlainTe
 QSpinBox:focus, QDoubleSpinBox:focus { border: 2px solid @accent; padding: 3px 9px; }
 QPushButton:disabled, QToolButton:disabled, QComboBox:disabled { color: @muted; background: @window; }
 QPushButton[look="unavailable"] { color: @muted; background: @window; }
-QPushButton[kind="primary"] { background: @accent; color: @onaccent; border-color: @accent; font-weight: 600; }
-QPushButton[kind="primary"]:focus { border: 2px solid @text; }
+QPushButton[kind="primary"], QToolButton[kind="primary"] { background: @accent; color: @onaccent; border-color: @accent; font-weight: 600; }
+QPushButton[kind="primary"]:focus, QToolButton[kind="primary"]:focus { border: 2px solid @text; }
 QPushButton[kind="primary"]:disabled { background: @line; color: @muted; border-color: @line; }
 QToolButton[kind="plain"] { border: none; background: transparent; padding: 4px 6px; }
 QToolButton[kind="plain"]:hover { background: @soft; }

@@ -1,6 +1,6 @@
 #pragma once
 
-// Formats alert labels, and extracts them from pasted JSON payloads and from alerting rules.
+// Formats alert labels, and extracts them from pasted JSON payloads.
 
 #include "base/result.h"
 #include "common/alert_labels.h"
@@ -28,21 +28,10 @@ QString labelsTextWithoutName(const AlertLabels& labels);
 /// more than 4 MiB.
 std::vector<AlertLabels> parseAlertPayload(const std::string& payload);
 
-/// An alerting rule of a running Prometheus, with a guess at the labels that its alert would have.
-struct RuleAlert {
-    QString name, file;
-    AlertLabels labels;
-};
-
-/// Reads the configuration and the alerting rules from a Prometheus server's `files`, which map paths to contents.
+/// Reads the configuration from a Prometheus server's `files`, which map paths to contents.
 deploy::PrometheusSetup readServerFiles(const std::map<std::string, std::string>& files);
 
 /// Applies the server's external labels and alert relabelling. Returns std::nullopt if relabelling drops the alert.
 std::optional<AlertLabels> labelsSentBy(const deploy::PrometheusSetup& setup, AlertLabels labels);
-
-/// Guesses the labels of one alert for each alerting rule of `node`, without evaluating the rule. `snapshot` supplies
-/// the targets, whose labels the alerts inherit.
-std::vector<RuleAlert> predictRuleAlerts(
-    const std::string& node, const deploy::PrometheusSetup& setup, const lab::Snapshot& snapshot);
 
 } // namespace halab::app

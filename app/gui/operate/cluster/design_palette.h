@@ -1,12 +1,15 @@
 #pragma once
 
-// The row above the picture of a user's own cluster: the tiles that add its parts.
+// The column of icons beside the topology of a user's own cluster. Each adds a part.
 
 #include "cluster/design/forms/design_form.h"
 #include "exercise/design_edit.h"
 #include "exercise/snapshot.h"
 
 #include <QFrame>
+
+#include <functional>
+#include <vector>
 
 class QMenu;
 class QToolButton;
@@ -25,13 +28,21 @@ Q_SIGNALS:
     void editRequested(const halab::lab::DesignEdit& edit);
     void newPartRequested(halab::lab::PartKind kind); ///< Asks for the form of a new part.
 
-private:
-    QToolButton* addButton(const char* name, const QString& text);
-    void addNodeTile(lab::NodeKind kind);
-    void addPartTile(lab::PartKind kind, const char* name, const QString& text, const QString& toolTip);
-    void fillMoreMenu(QMenu& menu);
+protected:
+    void resizeEvent(QResizeEvent* event) override;
 
-    QLayout* m_tiles;
+private:
+    using IconRenderer = std::function<QPixmap(int side)>; ///< Uses the colours of the current theme.
+
+    void addTile(QToolButton* tile, const QString& text, IconRenderer icon);
+    void addNodeTile(lab::NodeKind kind);
+    void addPartTile(
+        lab::PartKind kind, const char* name, const QString& text, const QString& toolTip, IconRenderer icon);
+    void fillMoreMenu(QMenu& menu);
+    /// Leaves out the tiles' texts if the window is too low or too narrow for them.
+    void fitTiles();
+
+    std::vector<std::pair<QToolButton*, IconRenderer>> m_tiles;
     lab::SnapshotPtr m_snapshot;
 };
 

@@ -3,6 +3,7 @@
 #include "alertmanager/defaults.h"
 #include "base/durations.h"
 #include "common/lab_time.h"
+#include "convert/alert_ways.h"
 #include "gui/kit/theme/theme.h"
 #include "gui/kit/widgets/tab_strip.h"
 #include "gui/kit/widgets/text/display_text.h"
@@ -38,7 +39,6 @@ void FirePanel::clear()
 {
     m_snapshot.reset();
     m_servers.clear();
-    m_rules.clear();
     m_pastedAlerts.clear();
     qDeleteAll(m_nodeCheckBoxes);
     m_nodeCheckBoxes.clear();
@@ -81,19 +81,26 @@ void FirePanel::showSnapshot(const lab::SnapshotPtr& snapshot)
         m_forecastTimer.start();
 }
 
+void FirePanel::setWays(std::shared_ptr<const convert::AlertWays> ways)
+{
+    m_ways = std::move(ways);
+    if (isVisible())
+        updatePresets();
+}
+
 void FirePanel::activate()
 {
-    fetchRules();
+    updatePresets();
+    fetchSettings();
     m_forecastTimer.start();
     m_labelsEdit->setFocus(Qt::ShortcutFocusReason);
 }
 
-/// Requests the current rules of every Prometheus, and the peer timeout of the first Alertmanager.
-void FirePanel::fetchRules()
+/// Requests the current configuration of every Prometheus, and the peer timeout of the first Alertmanager.
+void FirePanel::fetchSettings()
 {
     if (!m_snapshot)
         return;
-    m_rules.clear();
     bool hasRequestedPeerTimeout = false;
     for (const auto& node : m_snapshot->nodes) {
         const auto name = node.name;
@@ -105,13 +112,6 @@ void FirePanel::fetchRules()
                 for (const auto& file : settings.files)
                     files[file.path] = file.text;
                 m_servers[name] = readServerFiles(files);
-                for (auto& rule : predictRuleAlerts(name, m_servers[name], *m_snapshot)) {
-                    const bool isKnown = std::ranges::any_of(m_rules,
-                        [&](const RuleAlert& known) { return known.name == rule.name && known.labels == rule.labels; });
-                    if (!isKnown) // replicas have the same rules
-                        m_rules.push_back(std::move(rule));
-                }
-                updatePresets();
                 updateForecast();
             });
         if (isLabAlertmanager(node) && !std::exchange(hasRequestedPeerTimeout, true))
@@ -133,8 +133,9 @@ void FirePanel::updatePresets()
     const QSignalBlocker blocker(m_presetBox);
     m_presetBox->clear();
     m_presetBox->addItem(tr("my own labels"));
-    for (const auto& rule : m_rules)
-        m_presetBox->addItem(tr("%1, %2").arg(rule.name, rule.file), labelsText(rule.labels));
+    for (const auto& [name, labels] : m_ways ? m_ways->listExampleOfEachRule() : convert::AlertWays::RuleExamples())
+        m_presetBox->addItem(sanitizeLine(name), labelsText({labels.begin(), labels.end()}));
+    m_ruleCount = m_presetBox->count() - 1;
     for (std::size_t i = 0; i < m_pastedAlerts.size(); ++i)
         m_presetBox->addItem(
             tr("pasted alert %1 of %2: %3").arg(i + 1).arg(m_pastedAlerts.size()).arg(alertName(m_pastedAlerts[i])),
@@ -172,7 +173,7 @@ bool FirePanel::importPayload(const QString& text)
     m_pastedAlerts = std::move(alerts);
     updatePresets();
     const QSignalBlocker presetBlocker(m_presetBox), labelsBlocker(m_labelsEdit);
-    m_presetBox->setCurrentIndex(int(m_rules.size()) + 1);
+    m_presetBox->setCurrentIndex(m_ruleCount + 1);
     m_labelsEdit->setPlainText(labelsText(m_pastedAlerts.front()));
     showStatus(m_pastedAlerts.size() == 1
             ? tr("These are the labels of the pasted alert.")

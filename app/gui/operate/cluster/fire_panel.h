@@ -19,6 +19,10 @@ class QPushButton;
 class QToolButton;
 class QVBoxLayout;
 
+namespace halab::convert {
+class AlertWays;
+}
+
 namespace halab::app {
 
 class LabController;
@@ -34,7 +38,9 @@ public:
     /// Resets the panel for a different cluster.
     void clear();
     void showSnapshot(const lab::SnapshotPtr& snapshot);
-    /// Reloads the alerting rules and focuses the label editor. Call it when the panel opens.
+    /// Sets the source of the rules in the list "Based on". May be nullptr.
+    void setWays(std::shared_ptr<const convert::AlertWays> ways);
+    /// Reloads the servers' settings and focuses the label editor. Call it when the panel opens.
     void activate();
     void fire();
     /// Fires an alert with `labels` as soon as all of the lab's Alertmanagers report that their cluster is ready.
@@ -56,7 +62,7 @@ protected:
 private:
     void makeForm(QVBoxLayout* column);
     void makeForecast(QVBoxLayout* column);
-    void fetchRules();
+    void fetchSettings();
     void updatePresets();
     void applyPreset(int index);
     bool importPayload(const QString& text);
@@ -77,7 +83,8 @@ private:
     LabController& m_controller;
     const tracking::NotificationHistory& m_notifications;
     lab::SnapshotPtr m_snapshot;
-    std::vector<RuleAlert> m_rules;
+    std::shared_ptr<const convert::AlertWays> m_ways;
+    int m_ruleCount = 0; ///< The number of rules in the list "Based on".
     std::vector<AlertLabels> m_pastedAlerts;
     std::map<std::string, deploy::PrometheusSetup> m_servers;
     Duration m_peerTimeout = alertmanager::defaultPeerTimeout;

@@ -17,10 +17,8 @@ NodeTile::NodeTile(lab::NodeKind kind, QWidget* parent)
     , m_kind(kind)
 {
     setObjectName(QStringLiteral("add:") + QString::fromUtf8(lab::kindOf(kind).keyword));
-    setText(QStringLiteral("+ ") + nodeKindLabel(kind));
     setAccessibleName(tr("Add a node: %1").arg(nodeKindLabel(kind)));
-    setToolTip(tr("Click it, or drag it into the picture"));
-    setFocusPolicy(Qt::StrongFocus);
+    setToolTip(accessibleName() + u'\n' + tr("Click it, or drag it into the picture"));
     TouchGestures::disableDragScrolling(*this);
     connect(this, &QToolButton::clicked, this, [this] { Q_EMIT addRequested(m_kind, {}); });
 }

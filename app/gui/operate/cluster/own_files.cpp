@@ -3,6 +3,7 @@
 #include "base/edit/line_diff.h"
 #include "base/unzip.h"
 #include "base/utf8.h"
+#include "common/output/export_folder.h"
 #include "common/output/output_folder.h"
 #include "convert/imported_cluster.h"
 #include "convert/lab_folder.h"
@@ -219,7 +220,9 @@ QString labFolderOf(const QString& path)
     const QFileInfo info(path);
     const auto lab = QStringLiteral("lab.yaml");
     if (info.isDir())
-        return QFileInfo::exists(QDir(path).filePath(lab)) ? path : QString();
+        return QFileInfo::exists(QDir(path).filePath(lab))
+            ? path
+            : QString::fromStdString(findDesignInExport(path.toStdString()).value_or(""));
     return info.fileName() == lab && info.exists() ? info.absolutePath() : QString();
 }
 

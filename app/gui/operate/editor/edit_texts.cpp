@@ -2,6 +2,8 @@
 
 #include "base/i18n.h"
 #include "base/text.h"
+#include "cluster/design/cluster_design.h"
+#include "cluster/design/stand_ins.h"
 #include "cluster/nodes/faults.h"
 #include "cluster/nodes/kinds.h"
 #include "gui/kit/widgets/text/display_text.h"
@@ -33,6 +35,8 @@ QString describePartEdit(const lab::DesignEdit& edit, const lab::DesignPart& par
         return EditText::tr("Remove %1").arg(sanitizeLine(part.name));
     if (!part.name.empty())
         return EditText::tr("Change the settings of %1").arg(sanitizeLine(part.name));
+    if (part.kind == lab::PartKind::Inhibition)
+        return EditText::tr("Add an inhibition");
     const auto name = edit.values.find(edit.values.contains(lab::nameField) ? lab::nameField : lab::presetField);
     return EditText::tr("Add %1").arg(name == edit.values.end() ? QString() : sanitizeLine(name->second));
 }
@@ -71,6 +75,10 @@ QString describeDesignPart(const lab::DesignPart& part)
         return name.isEmpty() ? EditText::tr("New receiver") : EditText::tr("Receiver: %1").arg(name);
     case lab::PartKind::Rule:
         return name.isEmpty() ? EditText::tr("New rule") : EditText::tr("Rule: %1").arg(name);
+    case lab::PartKind::Probe:
+        return name.isEmpty() ? EditText::tr("New probe") : EditText::tr("Probe: %1").arg(name);
+    case lab::PartKind::Inhibition:
+        return name.isEmpty() ? EditText::tr("New inhibition") : EditText::tr("Inhibition: %1").arg(name);
     case lab::PartKind::Server:
         break;
     }
@@ -126,6 +134,32 @@ QString describeDesignEdit(const lab::DesignEdit& edit)
     if (edit.verb == DesignEdit::spread)
         return EditText::tr("Move a replica away from %1").arg(name);
     return edit.verb == DesignEdit::addZone ? EditText::tr("Add a zone") : EditText::tr("Add a machine");
+}
+
+QString describeFurtherRemovals(const lab::DesignState& state, const lab::DesignEdit& edit)
+{
+    constexpr qsizetype namesMax = 8;
+    const auto deleted = edit.verb == lab::DesignEdit::unlink ? lab::linkOfEdit(edit) : std::nullopt;
+    const bool removesNode = edit.verb == lab::DesignEdit::remove &&
+        std::ranges::contains(state.design.nodes, edit.name, &lab::NodeSpec::name);
+    auto after = state.design;
+    if ((!deleted && !removesNode) || !lab::applyDesignEdit(after, edit))
+        return {};
+    QStringList names;
+    using enum lab::PartKind;
+    for (const auto kind : {Targets, Rule, Receiver, Inhibition})
+        for (const auto left = lab::listDesignParts(after, kind);
+             const std::string& name : lab::listDesignParts(state.design, kind))
+            if (!std::ranges::contains(left, name))
+                names << describeDesignPart({.kind = kind, .name = name});
+    const auto linksLeft = lab::listDesignLinks(lab::withStandIns(after.nodes, after.site));
+    for (const lab::DesignLink& link : deleted ? lab::listDesignLinks(state.nodes) : std::vector<lab::DesignLink>())
+        if (!std::ranges::contains(linksLeft, link) &&
+            !(link.layer == deleted->layer && link.touches(deleted->from) && link.touches(deleted->to)))
+            names << describeDesignLink(link);
+    if (names.size() > namesMax)
+        names = names.first(namesMax) << QStringLiteral("…");
+    return names.isEmpty() ? QString() : EditText::tr("This also removes:\n%1").arg(names.join(u'\n'));
 }
 
 QString nextStepAfterEdit(const lab::DesignEdit& edit, const QString& result, const std::vector<lab::NodeSpec>& nodes)

@@ -24,4 +24,7 @@ QString describeDesignPart(const lab::DesignPart& part);
 /// engine returned.
 QString nextStepAfterEdit(const lab::DesignEdit& edit, const QString& result, const std::vector<lab::NodeSpec>& nodes);
 
+/// Returns a sentence about the links and parts that deleting a link or a server removes as well, or an empty string.
+QString describeFurtherRemovals(const lab::DesignState& state, const lab::DesignEdit& edit);
+
 } // namespace halab::app

@@ -79,6 +79,12 @@ void EditorOverlay::setGroup(std::vector<std::string> nodes)
     update();
 }
 
+void EditorOverlay::setInhibitedNodes(std::set<std::string> nodes)
+{
+    m_inhibitedNodes = std::move(nodes);
+    update();
+}
+
 void EditorOverlay::setMarks(std::vector<Mark> marks)
 {
     m_marks = std::move(marks);
@@ -152,12 +158,13 @@ void EditorOverlay::paintEvent(QPaintEvent* /*event*/)
         painter.setFont(Theme::font(1.15));
         painter.setPen(Theme::instance().colors().muted);
         painter.drawText(rect().adjusted(24, 0, -24, 0), Qt::AlignCenter | Qt::TextWordWrap,
-            tr("Add machines, servers, targets and receivers with the buttons above.\nThen drag from the dot on a "
+            tr("Add machines, servers, targets and receivers with the icons on the left.\nThen drag from the dot on a "
                "Prometheus to an Alertmanager."));
     }
     for (const std::string& node : m_group)
         if (m_view.plan().cardOf(node))
             paintOutline(painter, cardRect(node).adjusted(-3, -3, 3, 3), QPen(Theme::instance().colors().accent, 2));
+    paintWay(painter);
     paintMarks(painter);
     paintDeadAddresses(painter);
     paintHandles(painter);
@@ -165,13 +172,45 @@ void EditorOverlay::paintEvent(QPaintEvent* /*event*/)
         paintDrag(painter, *m_drag);
 }
 
+/// Veils the cards that are not on the followed way, and outlines those at which it begins and ends.
+void EditorOverlay::paintWay(QPainter& painter) const
+{
+    const auto way = m_view.wayCards();
+    if (!way)
+        return;
+    const auto& colors = Theme::instance().colors();
+    QColor veil = colors.canvas;
+    veil.setAlphaF(0.62F);
+    for (const auto& card : m_view.plan().nodes) {
+        const QRectF box = cardRect(card.name);
+        if (!way->contains(card.name)) {
+            painter.setPen(Qt::NoPen);
+            painter.setBrush(veil);
+            painter.drawRoundedRect(box.adjusted(-1, -1, 1, 1), overlayCornerRadius, overlayCornerRadius);
+        } else if (card.kind == lab::NodeKind::Target || card.kind == lab::NodeKind::Receiver) {
+            paintOutline(
+                painter, box, QPen(card.kind == lab::NodeKind::Target ? colors.alert : colors.notification, 2));
+        }
+    }
+    for (const std::string& node : m_inhibitedNodes) {
+        QRectF pill({}, pillSize(tr("inhibited")));
+        pill.moveCenter(cardRect(node).bottomRight() - QPointF(pill.width() / 2 + 8, 0));
+        if (m_view.plan().cardOf(node))
+            paintPill(painter, pill, tr("inhibited"), colors.pending);
+    }
+}
+
+/// Paints the handle of the hovered and the selected card, and those of the cards that have no link yet.
 void EditorOverlay::paintHandles(QPainter& painter) const
 {
     const auto& colors = Theme::instance().colors();
     for (const auto& card : m_view.plan().nodes) {
-        if (card.isGuest)
-            continue;
         const bool isActive = card.name == m_view.hoveredCard() || card.name == m_view.cardName(m_view.selectedNode());
+        const auto isItsLink = [&](const lab::LinkView& link) {
+            return link.from != link.to && (link.from == card.name || link.to == card.name);
+        };
+        if (card.isGuest || (!isActive && std::ranges::any_of(m_view.plan().links, isItsLink)))
+            continue;
         const qreal radius = (isActive ? 0.5 : 0.38) * Theme::letter();
         painter.setPen(QPen(colors.accent, 2));
         painter.setBrush(isActive ? colors.accent : colors.panel);

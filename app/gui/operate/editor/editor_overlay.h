@@ -1,7 +1,7 @@
 #pragma once
 
 // A transparent layer over the topology view of a user's own cluster. It paints the link handles, the running drag,
-// the addresses that lead nowhere, and the weak spots. TopologyEditor handles the input.
+// the followed way, the addresses that lead nowhere, and the weak spots. TopologyEditor handles the input.
 
 #include "cluster/design/design_links.h"
 #include "drill/weak_spots.h"
@@ -9,6 +9,7 @@
 #include <QWidget>
 
 #include <optional>
+#include <set>
 #include <vector>
 
 namespace halab::app {
@@ -43,6 +44,8 @@ public:
     /// Sets the nodes that are selected together.
     void setGroup(std::vector<std::string> nodes);
     const std::vector<std::string>& group() const { return m_group; }
+    /// Sets the receivers that miss alerts while the followed one fires.
+    void setInhibitedNodes(std::set<std::string> nodes);
     void setMarks(std::vector<Mark> marks);
     const std::vector<Mark>& marks() const { return m_marks; }
 
@@ -60,6 +63,7 @@ private:
     QRectF cardRect(const std::string& node) const;
     /// Returns the outline of a node, machine or zone, or a point on a link.
     std::optional<QRectF> placeRect(const drill::WeakSpot::Place& place) const;
+    void paintWay(QPainter& painter) const;
     void paintHandles(QPainter& painter) const;
     void paintDeadAddresses(QPainter& painter) const;
     void paintMarks(QPainter& painter) const;
@@ -70,6 +74,7 @@ private:
     std::vector<lab::DeadAddress> m_deadAddresses;
     std::vector<Mark> m_marks;
     std::vector<std::string> m_group;
+    std::set<std::string> m_inhibitedNodes;
 };
 
 } // namespace halab::app

@@ -1,11 +1,13 @@
 #include "gui/operate/editor/form_row.h"
 
+#include "base/text.h"
 #include "common/plain_text.h"
 #include "gui/kit/theme/theme.h"
 #include "gui/kit/widgets/controls/combo_box.h"
 #include "gui/kit/widgets/text/display_text.h"
 #include "gui/kit/widgets/wrap_label.h"
 
+#include <QCheckBox>
 #include <QKeyEvent>
 #include <QLineEdit>
 #include <QPlainTextEdit>
@@ -32,8 +34,12 @@ FormRow::FormRow(const lab::FormField& field, QWidget* parent)
         connect(box, &QComboBox::currentIndexChanged, this,
             [this](int index) { Q_EMIT edited(m_choices.at(std::size_t(index)).value); });
         m_input = box;
+    } else if (field.input == Ticks) {
+        m_input = new QWidget(this);
+        (new QVBoxLayout(m_input))->setContentsMargins(0, 0, 0, 0);
+        m_input->layout()->setSpacing(2);
     } else if (field.input == Lines) {
-        constexpr int heightEm = 6;
+        const int heightEm = field.key.ends_with(".new") ? 2 : 5; // the optional further group of targets
         auto* lines = new QPlainTextEdit(this);
         lines->setProperty("kind", QStringLiteral("field"));
         lines->setTabChangesFocus(true);
@@ -78,6 +84,30 @@ void FormRow::keyPressEvent(QKeyEvent* event)
     event->setAccepted(event->key() == Qt::Key_Return || event->key() == Qt::Key_Enter);
 }
 
+void FormRow::showTicks(const lab::FormField& field)
+{
+    const auto ticked = splitAt(field.value, ',');
+    m_ticked = {ticked.begin(), ticked.end()};
+    m_ticked.erase("");
+    if (std::exchange(m_choices, field.choices) != field.choices) {
+        qDeleteAll(m_input->findChildren<QCheckBox*>());
+        for (const auto& choice : m_choices) {
+            auto* box = new QCheckBox(sanitizeLabel(sanitizeLine(choice.label)), m_input);
+            box->setObjectName(QString::fromStdString("tick:" + choice.value));
+            box->setToolTip(sanitizeLine(choice.value + ": " + choice.label));
+            box->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
+            connect(box, &QCheckBox::clicked, this, [this, value = choice.value] {
+                if (m_ticked.erase(value) == 0)
+                    m_ticked.insert(value);
+                Q_EMIT edited(joined(m_ticked, ","));
+            });
+            m_input->layout()->addWidget(box);
+        }
+    }
+    for (std::size_t i = 0; auto* box : m_input->findChildren<QCheckBox*>())
+        box->setChecked(m_ticked.contains(m_choices.at(i++).value));
+}
+
 void FormRow::showField(const lab::FormField& field, bool showsProblem, bool keepsText)
 {
     const bool isWrong = showsProblem && !field.problem.empty();
@@ -90,7 +120,9 @@ void FormRow::showField(const lab::FormField& field, bool showsProblem, bool kee
     m_input->setAccessibleName(m_label->text());
     m_input->setAccessibleDescription(note);
     const QSignalBlocker blocker(m_input);
-    if (auto* box = qobject_cast<QComboBox*>(m_input)) {
+    if (field.input == lab::FormField::Input::Ticks) {
+        showTicks(field);
+    } else if (auto* box = qobject_cast<QComboBox*>(m_input)) {
         if (std::exchange(m_choices, field.choices) != field.choices) {
             box->clear();
             for (const auto& choice : m_choices) {

@@ -4,6 +4,8 @@
 
 #include <QWidget>
 
+#include <set>
+
 class QLabel;
 
 namespace halab::app {
@@ -32,7 +34,10 @@ protected:
     void keyPressEvent(QKeyEvent* event) override;
 
 private:
+    void showTicks(const lab::FormField& field);
+
     std::string m_key;
+    std::set<std::string> m_ticked; ///< May have values that are not among the choices.
     std::vector<lab::FormField::Choice> m_choices;
     QLabel* m_label;
     QWidget* m_input = nullptr;

@@ -33,7 +33,7 @@ RoutingTable::RoutingTable(QWidget* parent)
     , m_tools(new QWidget(parent))
 {
     setObjectName(QStringLiteral("routingTable"));
-    setAccessibleName(tr("Who gets what"));
+    setAccessibleName(tr("Routes"));
     setAccessibleDescription(tr("Ctrl+Up and Ctrl+Down move a route. Enter opens its receiver."));
     setHorizontalHeaderLabels({tr("Order"), tr("Alerts"), tr("Go to"), tr("Rules that arrive")});
     horizontalHeader()->setDefaultAlignment(Qt::AlignLeft);

@@ -1,6 +1,6 @@
 #pragma once
 
-// The page "Who gets what" of a design: its routes in their order, each with the alerts that arrive there.
+// The page "Routes" of a design: its routes in their order, each with the alerts that arrive there.
 
 #include "cluster/design/forms/design_form.h"
 #include "convert/routing_losses.h"

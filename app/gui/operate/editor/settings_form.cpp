@@ -247,7 +247,7 @@ void SettingsForm::showRows(const lab::DesignForm& form)
         rows << row;
         if (isKept)
             continue;
-        const bool isChoice = field.input == lab::FormField::Input::Choice;
+        const bool isChoice = !field.choices.empty();
         connect(row, &FormRow::submitted, this, &SettingsForm::submitUnlessLossy);
         connect(row, &FormRow::edited, this, [this, row, isChoice](const std::string& value) {
             draft().typed[row->key()] = value;

@@ -29,7 +29,8 @@ void ExportGenerator::startWaitingRequest()
         return;
     m_isRunning = true;
     auto work = [request = std::move(*m_waiting)] {
-        return convert::exportWithDiagram(*request.deployment, *request.target, request.options);
+        return convert::exportWithDiagram(
+            *request.deployment, *request.target, withEarlierExport(request.options, request.destination));
     };
     m_waiting.reset();
     runAsync(this, std::move(work), [this](const Result<exports::ExportResult>& result) {

@@ -3,7 +3,7 @@
 // Generates the files for the export page in the background, so that typing does not wait for them.
 
 #include "base/result.h"
-#include "export/target.h"
+#include "common/output/export_folder.h"
 
 #include <QObject>
 #include <QTimer>
@@ -21,6 +21,7 @@ public:
         std::shared_ptr<const deploy::Deployment> deployment;
         const exports::ExportTarget* target = nullptr;
         exports::ExportOptions options;
+        ExportDestination destination = {};
     };
 
     using Callback = std::function<void(const Result<exports::ExportResult>& result)>;

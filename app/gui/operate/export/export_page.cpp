@@ -65,14 +65,18 @@ QList<PairList::Row> exportFileRows(const exports::ExportResult& exported)
 
 } // namespace
 
-bool ExportPage::showDeployment(const QString& title, Result<deploy::Deployment> deployment)
+bool ExportPage::showDeployment(const QString& title, Result<deploy::Deployment> deployment,
+    std::map<std::string, std::string> designFiles, const std::string& project)
 {
     if (!deployment) {
         showMessageBox(this, sanitizeText(deployment.error().toString()));
         return false;
     }
     m_deployment = std::make_shared<const deploy::Deployment>(std::move(*deployment));
-    m_existingReleases = {};
+    m_designFiles = std::move(designFiles);
+    m_project = project;
+    m_destination = {.folder = project, .holdsInput = !project.empty()};
+    m_elsewhereButton->setVisible(!project.empty());
     m_settingsForm->setMachines(exports::listExportedMachines(*m_deployment));
     m_settingsForm->setSampleTargets(exports::findSampleTargets(*m_deployment).addresses);
     std::set<std::string> machines;
@@ -81,6 +85,8 @@ bool ExportPage::showDeployment(const QString& title, Result<deploy::Deployment>
     machines.erase(std::string());
     m_settingsForm->suggestTarget(
         machines.size() > 1 ? QStringLiteral("compose-two-machines") : QStringLiteral("compose"));
+    if (const auto settings = readExportSettings(project, *m_deployment))
+        m_settingsForm->setAnswers(*settings->target, settings->options);
     m_subtitle->setText(tr("%1, with its current files and flags. Stopped nodes are exported too, silences are not.")
                             .arg(sanitizeLine(title)));
     m_export = {};
@@ -97,8 +103,8 @@ bool ExportPage::isUpToDate() const { return !m_generator->isBusy(); }
 void ExportPage::regenerate(bool isTyped)
 {
     exports::ExportOptions options = m_settingsForm->answers();
-    options.existingReleases = m_existingReleases;
-    m_generator->request({m_deployment, &m_settingsForm->target(), std::move(options)}, isTyped);
+    options.designFiles = m_designFiles;
+    m_generator->request({m_deployment, &m_settingsForm->target(), std::move(options), m_destination}, isTyped);
     m_trial->cancel();
     m_isTried = false;
     m_saveButton->setEnabled(m_settingsForm->isValid());
@@ -140,7 +146,9 @@ void ExportPage::resumeSaving()
 
 void ExportPage::showExport()
 {
-    m_saveButton->setText(m_export.files.empty() ? tr("Save") : tr("Save %1 files…").arg(m_export.files.size()));
+    const QString project = sanitizeLabel(QFileInfo(QString::fromStdString(m_project)).fileName());
+    const QString save = m_export.files.empty() ? tr("Save") : tr("Save %1 files…").arg(m_export.files.size());
+    m_saveButton->setText(project.isEmpty() ? save : tr("Update %1").arg(project));
     m_overview->summary()->setExport(m_export, m_isTried);
     m_overview->setExport(m_export);
     m_settingsForm->showErrors(m_export);
@@ -166,16 +174,18 @@ void ExportPage::showFile()
         m_fileView->show(path, file->lines, file->isGenerated); // which scrolls to the top
 }
 
-void ExportPage::chooseFolder()
+void ExportPage::chooseFolder(bool prefersProject)
 {
     if (!isUpToDate()) {
-        m_pendingSave = [this] {
+        m_pendingSave = [this, prefersProject] {
             if (isVisible() && m_saveButton->isEnabled())
-                chooseFolder();
+                chooseFolder(prefersProject);
         };
         return;
     }
-    const auto choose = [this] {
+    const auto choose = [this, prefersProject] {
+        if (prefersProject && !m_project.empty())
+            return save(QString::fromStdString(m_project));
         chooseNewFolder(this,
             {.title = tr("Choose an empty folder for %1 files").arg(m_export.files.size()),
                 .initialPath = QStringLiteral("halab-export"),
@@ -194,7 +204,7 @@ void ExportPage::save(const QString& folder)
     const auto path = folder.toStdString();
     const auto saveLater = [this, folder] { save(folder); };
     m_pendingSave = {};
-    if (const auto status = checkIsNoInput(path, m_inputPaths); !status)
+    if (const auto status = checkIsNoInput(path, m_inputPaths); !status && !isSameFolder(path, m_project))
         return showMessageBox(this, sanitizeText(status.error().toString()));
     if (!isUpToDate()) {
         m_pendingSave = saveLater;
@@ -204,18 +214,23 @@ void ExportPage::save(const QString& folder)
         return;
     if (const auto recovered = recoverInterruptedWrite(path); !recovered)
         return showMessageBox(this, sanitizeText(recovered.error().toString()));
-    if (const auto releases = readExportedReleases(path); std::exchange(m_existingReleases, releases) != releases) {
-        regenerate(false); // so that the export in that folder is not downgraded
+    const ExportFolderState state = exportFolderState(path);
+    const std::string earlier = state == ExportFolderState::HoldsExport ? path : std::string();
+    if (earlier != m_destination.folder) {
+        m_destination = {.folder = earlier, .holdsInput = isSameFolder(path, m_project)};
+        regenerate(false); // with the releases and the edits of the export in that folder
         m_pendingSave = [this, folder, hadLosses = m_export.alertVerdicts.hasLosses()] {
             if (!m_export.files.empty() && (hadLosses || !m_export.alertVerdicts.hasLosses()))
                 return save(folder);
             showMessageBox(this,
-                tr("The export in %1 has a newer release, with which alerts are lost. Choose a release, or save again.")
+                tr("With the releases and the edits of the export in %1, alerts are lost. Read the summary, or save "
+                   "again.")
                     .arg(sanitizeLine(folder)));
         };
         return;
     }
-    const ExportFolderState state = exportFolderState(path);
+    if (askAboutConflicts())
+        return;
     if (!m_isTried && state != ExportFolderState::Occupied) {
         m_pendingSave = saveLater;
         return m_trial->start();
@@ -224,8 +239,10 @@ void ExportPage::save(const QString& folder)
     case ExportFolderState::Free:
         return write(folder, false);
     case ExportFolderState::HoldsExport:
+        if (m_destination.holdsInput || m_destination.onConflict != ConflictChoice::Undecided)
+            return write(folder, true);
         return askConfirmation(this, tr("Replace the older export?"),
-            tr("%1 already contains an export. HA Lab replaces its own files. Your edits are kept or backed up.")
+            tr("%1 already contains an export. HA Lab replaces its own lines, and keeps your edits.")
                 .arg(sanitizeLine(folder)),
             tr("Replace"), [this, folder] { write(folder, true); });
     case ExportFolderState::Occupied:
@@ -234,12 +251,37 @@ void ExportPage::save(const QString& folder)
     }
 }
 
+bool ExportPage::askAboutConflicts()
+{
+    const std::string conflicts = m_destination.folder.empty() ? "" : findExportConflicts(m_export, m_destination);
+    if (conflicts.empty())
+        return false;
+    const auto saveWith = [this](ConflictChoice choice) {
+        return [this, choice] {
+            m_destination.onConflict = choice;
+            regenerate(false);
+            save(QString::fromStdString(m_destination.folder));
+        };
+    };
+    askToChoose(this, tr("Your edits conflict with the new export"),
+        sanitizeText(conflicts) + QStringLiteral("\n\n") +
+            tr("Nothing is written until you choose the lines that win. All other changes of both sides are merged."),
+        {{QStringLiteral("keepEdits"), tr("Keep my lines"), saveWith(ConflictChoice::Edits)},
+            {QStringLiteral("takeExport"), tr("Take the new lines"), saveWith(ConflictChoice::Generated)}},
+        tr("Cancel"));
+    return true;
+}
+
 void ExportPage::write(const QString& folder, bool mayReplace)
 {
     const auto path = folder.toStdString();
     if (!mayReplace) // A design does not know who could read the files from which it came.
         std::ignore = makePrivateFolder(path); // fails on file systems without modes
-    const auto saved = saveExport(m_export, path, mayReplace);
+    const auto saved = saveExport(m_export,
+        {.folder = path,
+            .onConflict = std::exchange(m_destination.onConflict, ConflictChoice::Undecided),
+            .holdsInput = m_destination.holdsInput},
+        mayReplace);
     if (!saved)
         return showMessageBox(this, sanitizeText(saved.error().toString()));
     deliverSavedFile(folder);
@@ -252,6 +294,12 @@ void ExportPage::write(const QString& folder, bool mayReplace)
     m_openFolderButton->setText(tr("Saved. Open the folder"));
     m_openFolderButton->show();
     m_openFolderButton->setFocus();
+    const auto isStored = [&](const auto& file) {
+        return m_export.projectFiles[std::string(exports::projectDesignFolder) + file.first] == file.second;
+    };
+    if (const auto design = findDesignInExport(path);
+        design && !m_designFiles.empty() && std::ranges::all_of(m_designFiles, isStored))
+        Q_EMIT designStored(QString::fromStdString(*design));
     auto lines = describePreservedEdits(saved->edits, path);
     if (!saved->leftovers.empty())
         lines.push_back(formatText(I18n::tr("Other files in this folder, which are not part of this export: %1"),

@@ -4,6 +4,7 @@
 // trial), says what to do with them, and saves them. The lab is paused meanwhile.
 
 #include "base/result.h"
+#include "common/output/export_folder.h"
 #include "deploy/deployment.h"
 #include "export/target.h"
 
@@ -36,13 +37,17 @@ public:
     explicit ExportPage(QWidget* parent = nullptr);
 
     /// Shows the export of `deployment`. If `deployment` holds an error, shows a message box and returns false.
-    bool showDeployment(const QString& title, Result<deploy::Deployment> deployment);
+    /// `designFiles` are as in ExportOptions. `project` is the export that holds this design, if there is one. It is
+    /// then updated with its last settings.
+    bool showDeployment(const QString& title, Result<deploy::Deployment> deployment,
+        std::map<std::string, std::string> designFiles = {}, const std::string& project = {});
     /// Sets the files and folders from which the deployment was read. save() refuses to replace them.
     void setInputPaths(const std::vector<std::string>& paths) { m_inputPaths = paths; }
     /// Shows the overview, and focuses the list of export targets if that is beside it.
     void focusFirst();
     /// Asks for a folder and saves the export into it. If alerts are lost, first asks whether the user accepts that.
-    void chooseFolder();
+    /// A design that an export holds updates that export, unless `prefersProject` is false.
+    void chooseFolder(bool prefersProject = true);
     /// Writes the files for the current settings to `folder`, once they are generated and tried. A change of the
     /// settings before then cancels it. Asks before replacing an older export. Refuses a folder with only other files.
     void save(const QString& folder);
@@ -58,6 +63,8 @@ public:
 Q_SIGNALS:
     void backRequested();
     void themeToggleRequested();
+    /// Emitted when the export has been saved with a design that has lost no secret. `labFolder` holds it.
+    void designStored(const QString& labFolder);
 
 protected:
     void resizeEvent(QResizeEvent* event) override;
@@ -73,6 +80,8 @@ private:
     void onTrialFinished(const exports::ExportResult& result);
     /// Continues a save that has waited for the files or for their trial.
     void resumeSaving();
+    /// Asks which side wins if the user's edits conflict with the export, and then saves. Returns true if it has asked.
+    bool askAboutConflicts();
     void write(const QString& folder, bool mayReplace);
     void showExport();
     void showFile();
@@ -85,7 +94,9 @@ private:
     std::shared_ptr<const deploy::Deployment> m_deployment;
     exports::ExportResult m_export; ///< Of earlier settings, unless isUpToDate().
     bool m_isTried = false; ///< True if m_export is up to date, and has the result of its trial.
-    exports::ReleaseChoice m_existingReleases; ///< Those of the export in the folder that was last chosen.
+    std::map<std::string, std::string> m_designFiles;
+    std::string m_project;
+    ExportDestination m_destination; ///< The earlier export with which the files are merged. Its folder may be empty.
     std::vector<std::string> m_inputPaths;
     std::function<void()> m_pendingSave; ///< See resumeSaving().
     ExportGenerator* m_generator = nullptr;
@@ -93,6 +104,7 @@ private:
     QToolButton* m_backButton = nullptr;
     ElidedLabel* m_subtitle = nullptr;
     QPushButton* m_saveButton = nullptr;
+    QPushButton* m_elsewhereButton = nullptr; ///< Saves a project's export to another folder.
     QToolButton* m_themeButton = nullptr;
     /// Switches between the overview and the files. In a narrow window, the settings have a tab, too.
     TabStrip* m_tabs = nullptr;

@@ -121,17 +121,22 @@ QFrame* ExportPage::makeTopBar()
     m_saveButton->setObjectName(QStringLiteral("exportSave"));
     m_saveButton->setProperty("kind", "primary");
     m_saveButton->setSizePolicy(QSizePolicy::Fixed, QSizePolicy::Fixed);
+    m_elsewhereButton = new QPushButton(tr("Save elsewhere…"), bar);
+    m_elsewhereButton->setObjectName(QStringLiteral("exportElsewhere"));
+    m_elsewhereButton->hide();
     m_themeButton = makeIconButton(bar, "exportTheme", tr("Light or dark"), QStringLiteral("Ctrl+T"));
     row->addWidget(m_backButton);
     row->addSpacing(4);
     row->addWidget(title);
     row->addWidget(m_subtitle, 1);
     row->addStretch(0);
+    row->addWidget(m_elsewhereButton);
     row->addWidget(m_saveButton);
     row->addWidget(m_themeButton);
     connect(m_backButton, &QToolButton::clicked, this, &ExportPage::backRequested);
     connect(m_themeButton, &QToolButton::clicked, this, &ExportPage::themeToggleRequested);
-    connect(m_saveButton, &QPushButton::clicked, this, &ExportPage::chooseFolder);
+    connect(m_saveButton, &QPushButton::clicked, this, [this] { chooseFolder(); });
+    connect(m_elsewhereButton, &QPushButton::clicked, this, [this] { chooseFolder(false); });
     return bar;
 }
 

@@ -219,6 +219,23 @@ void ExportSettingsForm::suggestTarget(const QString& name)
     showFieldsOfTarget();
 }
 
+void ExportSettingsForm::setAnswers(const exports::ExportTarget& target, const exports::ExportOptions& options)
+{
+    const QSignalBlocker blocker(this);
+    m_targets->setCurrent(QString::fromUtf8(target.name));
+    m_timings->setCurrent(options.keepLabTimings ? QStringLiteral("lab") : m_timings->tabs().front().id);
+    m_noSamplesBox->setChecked(!options.keepsSampleJobs);
+    for (const auto& [field, text] : {std::pair{m_nameField, options.name}, {m_namespaceField, options.nameSpace},
+             {m_notificationUrlField, options.notificationUrl}, {m_heartbeatUrlField, options.heartbeatUrl}})
+        field->setText(sanitizeLine(text));
+    for (std::size_t i = 0; i < options.machineAddresses.size(); ++i) {
+        const std::string& address = options.machineAddresses[i];
+        m_machineFields[qsizetype(i)]->setText(
+            address == m_machines.at(i).defaultAddress ? QString() : sanitizeLine(address));
+    }
+    showFieldsOfTarget();
+}
+
 const exports::ExportTarget& ExportSettingsForm::target() const
 {
     const auto* found = exports::findExportTarget(m_targets->currentId().toStdString());

@@ -12,7 +12,8 @@ namespace halab::app {
 
 namespace {
 
-constexpr int idRole = Qt::UserRole, detailRole = Qt::UserRole + 1, depthRole = Qt::UserRole + 2;
+constexpr int idRole = Qt::UserRole, detailRole = Qt::UserRole + 1, depthRole = Qt::UserRole + 2,
+              alarmRole = Qt::UserRole + 3;
 constexpr int rowSidePadding = 10, indentPerLevel = 14, rowVerticalPadding = 8;
 
 class PairDelegate : public QStyledItemDelegate {
@@ -44,7 +45,8 @@ public:
         const auto textFont = Theme::font(1, isCurrent ? QFont::DemiBold : QFont::Normal);
         const auto text = index.data(Qt::DisplayRole).toString();
         painter->setFont(Theme::font(0.92));
-        painter->setPen(theme.readable(theme.colors().muted, background));
+        painter->setPen(
+            theme.readable(index.data(alarmRole).toBool() ? theme.colors().alert : theme.colors().muted, background));
         const auto detail = index.data(detailRole).toString(); // the detail is elided first, then the main text
         const int freeWidth = row.width() - rowSidePadding - QFontMetrics(textFont).horizontalAdvance(text);
         const int detailWidth =
@@ -93,9 +95,10 @@ void PairList::show(const QList<Row>& rows)
         item->setData(idRole, row.id);
         item->setData(detailRole, row.detail);
         item->setData(depthRole, row.depth);
+        item->setData(alarmRole, row.isAlarming);
         item->setData(
             Qt::AccessibleTextRole, row.detail.isEmpty() ? row.text : row.text + QStringLiteral(", ") + row.detail);
-        item->setToolTip(row.text);
+        item->setToolTip(item->data(Qt::AccessibleTextRole).toString());
         if (row.id.isEmpty())
             item->setFlags(Qt::NoItemFlags);
     }
@@ -104,14 +107,20 @@ void PairList::show(const QList<Row>& rows)
     updateGeometry();
 }
 
+void PairList::setOptional(int visibleRowsMax)
+{
+    m_visibleRowsMax = visibleRowsMax;
+    setVerticalScrollBarPolicy(Qt::ScrollBarAsNeeded);
+}
+
 QString PairList::currentId() const { return currentItem() ? currentItem()->data(idRole).toString() : QString(); }
 
 void PairList::setCurrent(const QString& id)
 {
     const QSignalBlocker blocker(this);
-    const auto matches = [&](const Row& row) { return !row.id.isEmpty() && (id.isEmpty() || row.id == id); };
+    const auto matches = [&](const Row& row) { return !row.id.isEmpty() && row.id == id; };
     auto found = std::ranges::find_if(m_rows, matches);
-    if (found == m_rows.end())
+    if (found == m_rows.end() && m_visibleRowsMax == 0)
         found = std::ranges::find_if(m_rows, [](const Row& row) { return !row.id.isEmpty(); });
     setCurrentRow(found == m_rows.end() ? -1 : int(found - m_rows.begin()));
 }
@@ -119,7 +128,8 @@ void PairList::setCurrent(const QString& id)
 QSize PairList::sizeHint() const
 {
     const int row = QFontMetrics(Theme::font()).height() + rowVerticalPadding;
-    return {20 * Theme::letter(), row * int(m_rows.size()) + 2 * frameWidth() + 4};
+    return {20 * Theme::letter(),
+        row * (m_visibleRowsMax > 0 ? std::min(count(), m_visibleRowsMax) : count()) + 2 * frameWidth() + 4};
 }
 
 } // namespace halab::app

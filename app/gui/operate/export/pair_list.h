@@ -17,11 +17,14 @@ public:
         QString text, detail;
         /// The indentation level.
         int depth = 0;
+        bool isAlarming = false; ///< Shows the detail in red.
 
         bool operator==(const Row&) const = default;
     };
     /// Replaces the rows. Preserves the selection if that row still exists, and otherwise selects the first.
     void show(const QList<Row>& rows);
+    /// Lets the list have no selection, which an empty ID then stands for. It scrolls beyond `visibleRowsMax` rows.
+    void setOptional(int visibleRowsMax);
     QString currentId() const;
     void setCurrent(const QString& id);
 
@@ -33,6 +36,7 @@ Q_SIGNALS:
 
 private:
     QList<Row> m_rows;
+    int m_visibleRowsMax = 0; ///< 0 unless setOptional() was called.
     bool m_isPopulating = false;
 };
 

@@ -47,7 +47,7 @@ ClusterEditing::ClusterEditing(LabController& controller, RunPanes& panes, QObje
 {
     constexpr double routingHeightEm = 15;
     panes.bottomPane()->addPage({.id = routingPage,
-                                    .title = tr("Who gets what"),
+                                    .title = tr("Routes"),
                                     .page = m_routingTable,
                                     .tools = m_routingTable->tools(),
                                     .visibility = BottomPane::Visibility::Hidden,
@@ -113,17 +113,24 @@ void ClusterEditing::updateRoutingTable()
 {
     m_routing.reset();
     const int generation = ++m_routingGeneration;
-    if (!m_hasState)
+    if (!m_hasState) {
+        m_ways.reset();
+        Q_EMIT waysChanged();
         return m_routingTable->setRouting(nullptr);
+    }
     m_routingTable->markOutdated();
     runAsync(
         this,
-        [design = m_state.design] {
-            return RoutingPtr(std::make_shared<exports::AlertRouting>(convert::evaluateRouting(design)));
+        [design = m_state.design, nodes = m_state.nodes] {
+            const RoutingPtr routing = std::make_shared<exports::AlertRouting>(convert::evaluateRouting(design));
+            return std::pair(routing, std::make_shared<const convert::AlertWays>(design, nodes, routing));
         },
-        [this, generation](const RoutingPtr& routing) {
-            if (generation == m_routingGeneration)
-                m_routingTable->setRouting(m_routing = routing);
+        [this, generation](const std::pair<RoutingPtr, std::shared_ptr<const convert::AlertWays>>& result) {
+            if (generation != m_routingGeneration)
+                return;
+            std::tie(m_routing, m_ways) = result;
+            m_routingTable->setRouting(m_routing);
+            Q_EMIT waysChanged();
         });
 }
 
@@ -195,8 +202,10 @@ void ClusterEditing::request(const lab::DesignEdit& edit)
             return;
         }
     }
-    const lab::DesignEdit whole = m_editor->extendToGroup(edit);
-    const QString losses = describeLossesOf(whole);
+    lab::DesignEdit whole = m_editor->extendToGroup(edit);
+    if (edit.verb == lab::DesignEdit::unlink) // the replicas keep their links
+        whole.onlyNode = edit.name;
+    const QString losses = (describeFurtherRemovals(m_state, whole) + u'\n' + describeLossesOf(whole)).trimmed();
     if (losses.isEmpty())
         return send(whole);
     askConfirmation(

@@ -3,6 +3,7 @@
 // Sends the edits of a user's own cluster to the engine, keeps a copy of its design, and shows the changed lines.
 
 #include "cluster/design/forms/design_form.h"
+#include "convert/alert_ways.h"
 #include "gui/operate/editor/routing_table.h"
 #include "lab/design_state.h"
 
@@ -25,7 +26,8 @@ public:
 
     /// Enables the editor for a cluster, or disables it for an exercise.
     void reset(bool isEnabled);
-    /// Sends `edit`. Asks first if it takes alerts from a receiver, unless it comes from a form, which has said so.
+    /// Sends `edit`. Asks first if it removes more than it names, or takes alerts from a receiver. A form has said so
+    /// already.
     void request(const lab::DesignEdit& edit);
     /// Sends `edit` without a question, and calls `done` if the engine has applied it.
     void send(const lab::DesignEdit& edit, const std::function<void()>& done = {});
@@ -42,9 +44,12 @@ public:
     RoutingTable& routingTable() const { return *m_routingTable; }
     /// Returns the routing of the current design, and evaluates it if that has not happened yet.
     RoutingPtr routing();
+    /// Returns the ways of the latest design whose routing has been evaluated in the background, or nullptr.
+    const std::shared_ptr<const convert::AlertWays>& ways() const { return m_ways; }
 
 Q_SIGNALS:
     void stateChanged();
+    void waysChanged();
     /// Emitted after stateChanged() when the engine has applied `edit`. `name` is what it returned.
     void edited(const halab::lab::DesignEdit& edit, const std::string& name);
     void statusMessage(const QString& message);
@@ -73,6 +78,7 @@ private:
     ChangesView* m_changes;
     RoutingTable* m_routingTable;
     RoutingPtr m_routing; ///< nullptr until it has been evaluated for the current design.
+    std::shared_ptr<const convert::AlertWays> m_ways;
     int m_routingGeneration = 0; ///< Incremented by each change of the files, so that an older result is dropped.
 
     lab::DesignState m_state;

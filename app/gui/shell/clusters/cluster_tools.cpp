@@ -12,10 +12,12 @@
 #include "gui/operate/cluster/fire_panel.h"
 #include "gui/operate/editor/settings_form.h"
 #include "gui/session/lab_controller.h"
+#include "gui/shell/clusters/alert_following.h"
 #include "gui/shell/clusters/cluster_editing.h"
 #include "gui/shell/clusters/design_bars.h"
 #include "gui/shell/clusters/file_patching.h"
 #include "gui/shell/clusters/side_panel.h"
+#include "gui/shell/clusters/way_bar.h"
 #include "gui/views/topology/topology_view.h"
 #include "gui/workspace/panes/bottom_pane.h"
 #include "gui/workspace/panes/lab_panes.h"
@@ -41,7 +43,7 @@ ClusterTools::ClusterTools(LabController& controller, RunPanes& panes, QWidget* 
     , m_sidePanel(new SidePanel(panes, *m_editing, m_panel, left))
     , m_palette(new DesignPalette(panes.canvas()->parentWidget()))
     , m_commandBar(new DesignCommandBar(left))
-    , m_verdictBar(new VerdictBar(panes.canvas()->parentWidget()))
+    , m_following(new AlertFollowing(controller, panes, *m_editing, left))
 {
     constexpr double formHeightEm = 18;
     panes.bottomPane()->addPage({.id = QStringLiteral("fire"),
@@ -97,7 +99,10 @@ void ClusterTools::connectBars()
         m_commandBar->setHistory(m_editing->undoText(), m_editing->redoText());
         m_panel->setRunsFaster(m_editing->state().runsFaster);
     });
-    connect(m_verdictBar, &VerdictBar::detailsRequested, m_sidePanel, &SidePanel::showOverview);
+    connect(m_following->bar(), &WayBar::verdictRequested, m_sidePanel, &SidePanel::showOverview);
+    connect(m_following, &AlertFollowing::partRequested, m_sidePanel, &SidePanel::showPart);
+    connect(m_editing, &ClusterEditing::waysChanged, this, [this] { m_firePanel->setWays(m_editing->ways()); });
+    m_panel->addSection(m_following->listSection());
 }
 
 bool ClusterTools::hasUnappliedEdits() const
@@ -165,7 +170,7 @@ void ClusterTools::setCluster(bool isCluster)
     m_title.clear();
     m_sidePanel->setActive(isCluster);
     m_editing->reset(isCluster);
-    for (auto* bar : std::initializer_list<QWidget*>{m_palette, m_verdictBar, m_commandBar})
+    for (auto* bar : std::initializer_list<QWidget*>{m_palette, m_following->bar(), m_commandBar})
         bar->setVisible(isCluster);
     Q_EMIT kindChanged(isCluster);
     m_panes.panes()->setGuideTitle(isCluster ? tr("Settings") : tr("Guide"));
@@ -180,6 +185,7 @@ void ClusterTools::showSnapshot(const lab::SnapshotPtr& snapshot)
         Q_EMIT renamed(sanitizeLine(m_title));
     m_panel->showSnapshot(snapshot);
     m_palette->setSnapshot(snapshot);
+    m_following->showSnapshot(snapshot);
     m_firePanel->showSnapshot(snapshot);
 }
 

@@ -1,8 +1,8 @@
 #pragma once
 
 // The lab page's tools for a user's own cluster, which has no steps. The guide is replaced by a side panel, and the
-// picture gets bars for adding parts and for the verdict. The bottom pane gets the tab "Fire an alert". This class also
-// tracks unsaved work, for exercises as well as clusters.
+// picture gets a palette and a card for the followed alert. The bottom pane gets the tab "Fire an alert". This class
+// also tracks unsaved work, for exercises as well as clusters.
 
 #include "exercise/snapshot.h"
 
@@ -11,6 +11,7 @@
 
 namespace halab::app {
 
+class AlertFollowing;
 class ClusterEditing;
 class ClusterPanel;
 class DesignCommandBar;
@@ -19,7 +20,6 @@ class FirePanel;
 class LabController;
 class RunPanes;
 class SidePanel;
-class VerdictBar;
 struct ClusterStart;
 
 /// Connects the cluster-editing panels to the running lab, and tracks whether the lab has unsaved work.
@@ -62,7 +62,7 @@ public:
     SidePanel* sidePanel() const { return m_sidePanel; }
     DesignPalette* designPalette() const { return m_palette; }
     DesignCommandBar* commandBar() const { return m_commandBar; }
-    VerdictBar* verdictBar() const { return m_verdictBar; }
+    AlertFollowing& following() const { return *m_following; }
     FirePanel* firePanel() const { return m_firePanel; }
 
 Q_SIGNALS:
@@ -90,7 +90,7 @@ private:
     SidePanel* m_sidePanel;
     DesignPalette* m_palette;
     DesignCommandBar* m_commandBar;
-    VerdictBar* m_verdictBar;
+    AlertFollowing* m_following;
     QString m_savedFolder;
     QStringList m_savedDigests;
     std::string m_title; ///< The title in the latest snapshot.

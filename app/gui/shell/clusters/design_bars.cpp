@@ -3,8 +3,8 @@
 #include "common/plain_text.h"
 #include "gui/kit/theme/theme.h"
 #include "gui/kit/widgets/text/display_text.h"
-#include "gui/kit/widgets/text/elided_label.h"
 #include "gui/operate/cluster/design_menu.h"
+#include "gui/operate/cluster/kind_label.h"
 
 #include <QHBoxLayout>
 #include <QToolButton>
@@ -36,6 +36,16 @@ DesignCommandBar::DesignCommandBar(QWidget* parent)
           makeBarButton(this, "exportCluster", tr("Export…"), tr("Write the files for real servers (Ctrl+Shift+S)")))
 {
     m_fire->setCheckable(true);
+    m_export->setProperty("kind", "primary");
+    for (auto* button : {m_undo, m_redo, m_save})
+        button->setProperty("kind", "plain");
+    const auto applyTheme = [this] {
+        const QPixmap arrow = symbolPixmap(Symbol::Undo, Theme::instance().colors().text, 2 * Theme::letter());
+        m_undo->setIcon(arrow);
+        m_redo->setIcon(arrow.transformed(QTransform::fromScale(-1, 1)));
+    };
+    connect(&Theme::instance(), &Theme::changed, this, applyTheme);
+    applyTheme();
     auto* row = new QHBoxLayout(this);
     row->setContentsMargins(0, 0, 0, 0);
     row->setSpacing(6);
@@ -63,27 +73,6 @@ void DesignCommandBar::setRoom(int width)
         width -= button->sizeHint().width() + layout()->spacing();
         button->setVisible(width >= 0);
     }
-}
-
-VerdictBar::VerdictBar(QWidget* parent)
-    : QFrame(parent)
-    , m_text(new ElidedLabel(this))
-{
-    setObjectName(QStringLiteral("canvasBar"));
-    m_text->setObjectName(QStringLiteral("verdict"));
-    auto* details = makeBarButton(this, "verdictDetails", tr("Verdict"), tr("Show the verdict beside the picture"));
-    auto* row = new QHBoxLayout(this);
-    row->setContentsMargins(14, 4, 12, 6);
-    row->setSpacing(6);
-    row->addWidget(m_text, 1);
-    row->addWidget(details);
-    connect(details, &QToolButton::clicked, this, &VerdictBar::detailsRequested);
-}
-
-void VerdictBar::setSentence(const QString& text, const QString& role)
-{
-    m_text->setText(text);
-    setLook(m_text, "role", role);
 }
 
 } // namespace halab::app

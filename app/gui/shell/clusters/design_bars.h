@@ -1,14 +1,12 @@
 #pragma once
 
-// The two bars of a user's own cluster: the commands in the header, and the verdict below the picture.
+// The commands of a user's own cluster in the header.
 
-#include <QFrame>
+#include <QWidget>
 
 class QToolButton;
 
 namespace halab::app {
-
-class ElidedLabel;
 
 /// Undo, Redo, Fire an alert, Save and Export.
 class DesignCommandBar : public QWidget {
@@ -29,22 +27,6 @@ Q_SIGNALS:
 
 private:
     QToolButton *m_undo, *m_redo, *m_fire, *m_save, *m_export;
-};
-
-/// Has the verdict's sentence, which thus stays in view while the side panel shows a form.
-class VerdictBar : public QFrame {
-    Q_OBJECT
-public:
-    explicit VerdictBar(QWidget* parent);
-
-    /// `role` is the text's style.
-    void setSentence(const QString& text, const QString& role);
-
-Q_SIGNALS:
-    void detailsRequested();
-
-private:
-    ElidedLabel* m_text;
 };
 
 } // namespace halab::app

@@ -72,6 +72,15 @@ void LabExport::confirmDeliveries()
         [this] { showDesign(); });
 }
 
+void LabExport::adoptProject(const QString& labFolder)
+{
+    ClusterTools& tools = *m_pages.lab()->cluster();
+    if (tools.savedFolder().isEmpty())
+        tools.markSaved(labFolder);
+    if (isSameFolder(tools.savedFolder().toStdString(), labFolder.toStdString()))
+        Q_EMIT saveRequested();
+}
+
 void LabExport::showDesign()
 {
     const auto& options = m_controller.options();
@@ -83,14 +92,17 @@ void LabExport::showDesign()
     m_controller.fetchDesign(
         this,
         [this, title, options](const lab::DesignState& state) {
-            if (!m_page)
+            if (!m_page) {
                 m_page = m_pages.addOverlay<ExportPage>();
+                connect(m_page, &ExportPage::designStored, this, &LabExport::adoptProject);
+            }
             const auto machine = makeMachineHost();
             auto lab = withImportedSettings(convert::makeDesignDeployment(state.design, options.labFolder),
                 *m_pages.lab()->cluster(), machine->host().disk(), options.labFolder);
-            if (!m_page->showDeployment(title, std::move(lab)))
-                return;
             const auto& tools = *m_pages.lab()->cluster();
+            if (!m_page->showDeployment(title, std::move(lab), makeDesignFiles(state.design, options.labFolder),
+                    tools.isCluster() ? findExportOfDesign(tools.savedFolder().toStdString()) : std::string()))
+                return;
             const auto ownFiles = tools.isCluster() ? tools.panel()->start().files : nullptr;
             m_page->setInputPaths(ownFiles ? ownFiles->openedPaths() : std::vector{options.labFolder});
             m_pages.showOverlay(m_page);

@@ -11,10 +11,11 @@
 #include "gui/operate/verdict/verdict_rows.h"
 #include "gui/operate/verdict/verdict_view.h"
 #include "gui/session/lab_controller.h"
+#include "gui/shell/clusters/alert_following.h"
 #include "gui/shell/clusters/cluster_editing.h"
 #include "gui/shell/clusters/cluster_tools.h"
-#include "gui/shell/clusters/design_bars.h"
 #include "gui/shell/clusters/lab_drill.h"
+#include "gui/shell/clusters/way_bar.h"
 #include "gui/shell/lab_page.h"
 
 #include <QMenu>
@@ -89,6 +90,7 @@ QWidget* LiveVerdict::makeSection()
         auto* button = new QPushButton(sanitizeLabel(text), buttons);
         button->setObjectName(QString::fromLatin1(name));
         button->setToolTip(sanitizeLine(toolTip));
+        button->setProperty("kind", "link");
         connect(button, &QPushButton::clicked, this, action);
         row->addWidget(button);
         return button;
@@ -154,7 +156,7 @@ void LiveVerdict::show(const DrillUpdate& update)
     m_simulateButton->setVisible(!m_isAutomatic);
     m_showAllButton->setVisible(update.isFinished && !update.result.report.rows.empty());
     const ClusterTools& tools = *m_page.cluster();
-    tools.verdictBar()->setSentence(sanitizeLine(m_verdict.sentence), roleOfTone(m_verdict.tone));
+    tools.following().bar()->setVerdict(sanitizeLine(m_verdict.sentence), roleOfTone(m_verdict.tone));
     tools.panel()->setExplainedRules(m_verdict.explainedRules);
     showMarks();
     if (update.isFinished)

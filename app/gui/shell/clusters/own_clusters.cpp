@@ -134,7 +134,7 @@ void OwnClusters::saveTo(
     const QDir dir(folder);
     if (!dir.exists() || dir.isEmpty(QDir::AllEntries | QDir::Hidden | QDir::System | QDir::NoDotAndDotDot))
         return writeCluster(folder, files, window, onSaved, isQuiet);
-    if (labFolderOf(folder).isEmpty())
+    if (labFolderOf(folder) != folder)
         return showMessageBox(window,
             ClustersText::tr("%1 already contains other files. Choose an empty folder.").arg(sanitizeLine(folder)));
     askConfirmation(window, ClustersText::tr("Replace the lab in this folder?"),

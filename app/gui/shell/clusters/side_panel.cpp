@@ -6,7 +6,6 @@
 #include "gui/inspector/panel/inspector_header.h"
 #include "gui/inspector/panel/inspector_panel.h"
 #include "gui/kit/theme/theme.h"
-#include "gui/kit/widgets/controls/button_menu.h"
 #include "gui/kit/widgets/controls/combo_box.h"
 #include "gui/kit/widgets/message.h"
 #include "gui/kit/widgets/tab_strip.h"
@@ -22,7 +21,6 @@
 #include "gui/workspace/panes/run_panes.h"
 
 #include <QKeyEvent>
-#include <QMenu>
 #include <QStackedWidget>
 #include <QToolButton>
 #include <QVBoxLayout>
@@ -65,7 +63,7 @@ SidePanel::SidePanel(RunPanes& panes, ClusterEditing& editing, QWidget* overview
     , m_pages(new QStackedWidget(this))
 {
     setObjectName(QStringLiteral("guidePanel")); // replaces the guide and shares its style
-    m_pages->addWidget(makeOverviewPage(overview));
+    m_pages->addWidget(overview);
     m_pages->addWidget(makeDetailPage());
     m_pages->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Ignored);
     makeTightColumn(this)->addWidget(m_pages);
@@ -86,37 +84,6 @@ SidePanel::SidePanel(RunPanes& panes, ClusterEditing& editing, QWidget* overview
     connect(m_tabs, &TabStrip::currentChanged, this, &SidePanel::chooseInspectorPage);
     connect(m_partChoice, &QComboBox::currentIndexChanged, this,
         [this](int index) { m_form->setPart(m_parts.at(std::size_t(index))); });
-}
-
-QWidget* SidePanel::makeOverviewPage(QWidget* overview)
-{
-    auto* page = new QWidget(this);
-    auto* row = new QHBoxLayout;
-    row->setContentsMargins(14, 8, 12, 0);
-    row->setSpacing(6);
-    using enum lab::PartKind;
-    for (const auto& [kind, name, text] :
-        {std::tuple{Machine, "listMachines", tr("Machines…")}, {Rule, "listRules", tr("Rules…")}}) {
-        auto* button = makePanelButton(page, name, text);
-        auto* menu = new QMenu(button);
-        attachPopupMenu(*button, menu);
-        connect(menu, &QMenu::aboutToShow, this, [this, menu, kind = kind] {
-            menu->clear();
-            auto names = lab::listDesignParts(m_editing.state().design, kind);
-            names.emplace_back();
-            for (const std::string& entry : names) {
-                const lab::DesignPart part{.kind = kind, .name = entry};
-                menu->addAction(sanitizeLabel(entry.empty() ? describeDesignPart(part) : sanitizeLine(entry)), this,
-                    [this, part] { showPart(part); });
-            }
-        });
-        row->addWidget(button);
-    }
-    row->addStretch(1);
-    auto* column = makeTightColumn(page);
-    column->addLayout(row);
-    column->addWidget(overview, 1);
-    return page;
 }
 
 QWidget* SidePanel::makeDetailPage()

@@ -46,7 +46,6 @@ protected:
     void keyPressEvent(QKeyEvent* event) override;
 
 private:
-    QWidget* makeOverviewPage(QWidget* overview);
     QWidget* makeDetailPage();
     void followSelection();
     /// Opens "State" or "Files", whichever has the inspector's current page.

@@ -66,9 +66,9 @@ lab::SnapshotPtr CalmPicture::reduce(const lab::SnapshotPtr& snapshot, TopologyS
     return reduced;
 }
 
-lab::picture::DiagramPlan CalmPicture::planOf(const lab::Snapshot& reduced) const
+lab::picture::DiagramPlan CalmPicture::planOf(const lab::Snapshot& reduced, lab::picture::ReplicaDisplay replicas) const
 {
-    auto plan = lab::picture::planDiagram(reduced);
+    auto plan = lab::picture::planDiagram(reduced, replicas);
     if (!m_hiddenNodes.empty())
         plan.triangleApex = m_hiddenNodes.contains(m_wholePlan.triangleApex) ? std::string() : m_wholePlan.triangleApex;
     return plan;

@@ -24,7 +24,7 @@ public:
     /// Returns the snapshot that was last passed to reduce().
     const lab::SnapshotPtr& source() const { return m_source; }
     /// Returns the plan of the `reduced` snapshot, with each card in the column that it has in the whole diagram.
-    lab::picture::DiagramPlan planOf(const lab::Snapshot& reduced) const;
+    lab::picture::DiagramPlan planOf(const lab::Snapshot& reduced, lab::picture::ReplicaDisplay replicas) const;
     /// Returns the plan to lay out, which also has the hidden nodes. `shown` is the result of planOf().
     const lab::picture::DiagramPlan& wholePlan(const lab::picture::DiagramPlan& shown) const;
     void removeHiddenCards(lab::picture::DiagramLayout& layout) const;

@@ -14,6 +14,8 @@
 
 namespace halab::app {
 
+using lab::picture::cardDetailScale, lab::picture::cardNameScale;
+
 namespace {
 
 /// A combination of font scale and column gap to try when fitting the node cards into the view. Lists of these
@@ -83,7 +85,7 @@ std::optional<NodeCardStyle> tryCardStyle(const lab::picture::DiagramPlan& plan,
     for (const auto& node : plan.nodes)
         if (node.kind != lab::NodeKind::Target)
             columns.insert(plan.columnOf(node));
-    const qreal cardFraction = plan.bundles.empty() ? 1 : 0.3; // many lines need wide gaps
+    const qreal cardFraction = plan.bundles.empty() ? 1 : 0.5; // many lines need wide gaps
     const qreal limit = cardWidthMax * style.em();
     if (kind != NodeCardStyle::Kind::Icon && !columns.empty())
         widenCards(
@@ -129,11 +131,14 @@ QFont NodeCardStyle::font(qreal scale, QFont::Weight weight) const
 {
     return Theme::font(fontScale * (kind == Kind::Large ? std::max(1.0, scale) : scale), weight);
 }
-QFont NodeCardStyle::nameFont() const { return font(kind == Kind::Icon ? 0.92 : 1.12, QFont::DemiBold); }
-QFont NodeCardStyle::roleFont() const { return font(0.98); }
-QFont NodeCardStyle::pillFont() const { return font(0.92, QFont::DemiBold); }
+QFont NodeCardStyle::nameFont() const
+{
+    return font(kind == Kind::Icon ? cardDetailScale : cardNameScale, QFont::DemiBold);
+}
+QFont NodeCardStyle::roleFont() const { return font(cardDetailScale); }
+QFont NodeCardStyle::pillFont() const { return font(cardDetailScale, QFont::DemiBold); }
 QFont NodeCardStyle::targetFont() const { return pillFont(); }
-QFont NodeCardStyle::targetStateFont() const { return font(0.8); }
+QFont NodeCardStyle::targetStateFont() const { return font(0.78); }
 QFont NodeCardStyle::chipFont() const { return font(0.78, QFont::DemiBold); }
 qreal NodeCardStyle::em() const { return fontScale * Theme::letter(); }
 qreal NodeCardStyle::pillHeight() const { return em() * (kind == Kind::Compact ? 1.5 : 1.75); }

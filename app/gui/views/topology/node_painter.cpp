@@ -259,9 +259,9 @@ void NodePainter::paintNameLine(QPainter& painter, QRectF line, qreal gap, const
     const auto& colors = Theme::instance().colors();
     const qreal nameWidth = cachedTextWidth(m_cardStyle.nameFont(), sanitizeLine(view.shownName()));
     if (m_cardStyle.showsIcon && nameWidth + gap + line.height() <= line.width()) {
-        const QRectF iconBox(line.right() - line.height(), line.top(), line.height(), line.height());
+        const QRectF iconBox(line.left(), line.top(), line.height(), line.height());
         drawNodeShape(painter, iconBox, view.kind, view.state, iconLabelOf(view), settlingProgress(view));
-        line.setRight(iconBox.left() - gap);
+        line.setLeft(iconBox.right() + gap);
     }
     painter.setPen(isProcessDown(view) ? colors.muted : colors.text);
     painter.setFont(m_cardStyle.nameFont());
@@ -368,8 +368,6 @@ void NodePainter::paintCardBackground(
     const bool isDown = isProcessDown(view),
                isAlarming = view.state == lab::NodeState::Killed || view.state == lab::NodeState::Failed;
     const bool isSelected = view.name == m_topology.cardName(m_topology.selectedNode());
-    const bool hasShadow = !isDown && m_topology.plan().bundles.empty() && // shadows are too slow for a large cluster
-        !(painter.hasClipping() && covers(view, painter.clipBoundingRect()));
     if (isSelected && m_topology.hasFocus()) {
         QColor halo = colors.accent;
         halo.setAlphaF(0.3F);
@@ -378,18 +376,6 @@ void NodePainter::paintCardBackground(
         // an icon has its name directly below
         const qreal outset = m_cardStyle.kind == NodeCardStyle::Kind::Icon ? 1 : 3;
         painter.drawRoundedRect(box.adjusted(-outset, -outset, outset, outset), radius + outset, radius + outset);
-    } else if (hasShadow) {
-        constexpr int depth = 4;
-        painter.setPen(Qt::NoPen);
-        painter.setBrush(QColor(0, 0, 0, 6));
-        painter.save();
-        if (painter.hasClipping()) // the card hides the inside of its shadow, which is costly to blend
-            painter.setClipRegion(QRegion(box.toAlignedRect().adjusted(-2 * depth, -2 * depth, 2 * depth, 2 * depth)) -
-                    box.adjusted(radius, 2, -radius, -2).toRect(),
-                Qt::IntersectClip);
-        for (int i = 1; i <= depth; ++i)
-            painter.drawRoundedRect(box.adjusted(-i, 2 - i, i, 2 + i), radius + i, radius + i);
-        painter.restore();
     }
     const auto& borderColor = isSelected        ? colors.accent
         : isAlarming                            ? colors.alert

@@ -13,15 +13,13 @@
 #include <QPainterPath>
 
 #include <algorithm>
-#include <cmath>
 #include <utility>
 
 namespace halab::app {
 
 namespace {
 
-constexpr qreal gridStep = 32;
-/// Margin around a card that painting may touch, in pixels. It covers the shadow, the outline and the tag on the card's
+/// Margin around a card that painting may touch, in pixels. It covers the outline and the tag on the card's
 /// upper edge.
 constexpr qreal nodePaintMargin = 14;
 
@@ -105,29 +103,11 @@ void TopologyView::paintStaticPart(QPainter& painter, const QRect& part) const
     const NodePainter nodePainter(*this);
     const auto covering =
         std::ranges::find_if(plan().nodes, [&](const lab::NodeView& view) { return nodePainter.covers(view, area); });
-    if (covering != plan().nodes.end()) {
+    if (covering != plan().nodes.end())
         nodePainter.paintNode(painter, *covering);
-    } else {
-        if (!m_isProjector && !m_calm.stage())
-            paintGrid(painter, area);
+    else
         paintStatic(painter, area);
-    }
     painter.restore();
-}
-
-void TopologyView::paintGrid(QPainter& painter, const QRectF& area) const
-{
-    const auto& colors = Theme::instance().colors();
-    if (scale() < 0.6) // the dots would blur together
-        return;
-    painter.setPen(QPen(colors.hairline, 1.6));
-    const auto firstDotFrom = [](qreal edge) { return std::floor(edge / gridStep) * gridStep + gridStep / 2; };
-    QPolygonF dots;
-    const qreal left = firstDotFrom(area.left()), top = firstDotFrom(area.top());
-    for (int column = 0; left + column * gridStep < area.right() + 1; ++column)
-        for (int row = 0; top + row * gridStep < area.bottom() + 1; ++row)
-            dots << QPointF(left + column * gridStep, top + row * gridStep);
-    painter.drawPoints(dots);
 }
 
 /// Paints the frames, lines, fault labels and nodes. Items outside `area` may be skipped.

@@ -23,7 +23,7 @@ namespace halab::app {
 
 namespace {
 
-/// Pixels around a card for its shadow, its selection outline and the tag on its upper edge.
+/// Pixels around a card for its selection outline and the tag on its upper edge.
 constexpr qreal cardInvalidationMargin = 12;
 
 /// Returns true if the card needs no repaint when its node changes from `a` to `b`. Counters that aren't displayed are
@@ -65,6 +65,10 @@ TopologyView::TopologyView(QWidget* parent)
     // not in the initializer list: creating its widgets calls event(), which reads the pointer
     m_viewport = new TopologyViewport(*this);
     connect(m_viewport, &TopologyViewport::fitted, this, &TopologyView::layOut);
+    connect(m_viewport, &TopologyViewport::zoomed, this, [this] {
+        if (m_replicas == lab::picture::ReplicaDisplay::Folded)
+            layOut();
+    });
     connect(m_viewport, &TopologyViewport::transformChanged, this, [this] {
         m_dirtyRegion = rect();
         update();
@@ -76,7 +80,7 @@ TopologyView::TopologyView(QWidget* parent)
 void TopologyView::showSnapshot(const lab::SnapshotPtr& snapshot, TopologyState state)
 {
     const bool isFirst = std::exchange(m_snapshot, m_calm.reduce(snapshot, state)) == nullptr;
-    const auto before = std::exchange(m_scene.plan, m_calm.planOf(*m_snapshot));
+    const auto before = std::exchange(m_scene.plan, m_calm.planOf(*m_snapshot, m_replicas));
     const auto stateBefore = std::exchange(m_state, std::move(state));
     // The size of a projector's card depends on its text.
     if (isFirst || m_isProjector || !plan().hasSameLayoutAs(before) || !m_state.hasSameParts(stateBefore))
@@ -215,6 +219,7 @@ lab::picture::DiagramFocus TopologyView::focus() const
         out.senders = findAudienceSenders(*m_snapshot, m_state);
     else if (m_showsState)
         out.senders = m_state.senders();
+    out.way = wayCards();
     if (m_selectedLink)
         out.selectedLink = lineOf(*m_selectedLink);
     for (const auto& frame : plan().frames)
@@ -234,6 +239,23 @@ void TopologyView::setMarks(const NodeMarks& marks)
         return;
     m_marks = marks;
     invalidate();
+}
+
+void TopologyView::setWay(std::optional<std::set<std::string>> nodes)
+{
+    if (std::exchange(m_way, std::move(nodes)) != m_way)
+        invalidate();
+}
+
+std::optional<std::set<std::string>> TopologyView::wayCards() const
+{
+    return m_way.transform([this](const std::set<std::string>& nodes) {
+        std::set<std::string> out;
+        for (const std::string& node : nodes)
+            if (const auto* card = plan().cardOf(node))
+                out.insert(card->name);
+        return out;
+    });
 }
 
 void TopologyView::setMissingLinks(std::vector<lab::LinkView> links)
@@ -345,17 +367,40 @@ void TopologyView::layOut()
 {
     if (m_snapshot) {
         m_viewport->setShowsCluster(m_snapshot->guide.isCluster);
-        QRectF layoutArea(rect());
-        layOutIn(layoutArea);
-        const auto buttons = m_viewport->transform().inverted().mapRect(QRectF(m_viewport->areaUnderButtons()));
-        const auto isCovered = [&](const auto& entry) { return toQRectF(entry.second.card).intersects(buttons); };
-        if (std::ranges::any_of(m_scene.layout.cards, isCovered)) {
-            layoutArea.setBottom(m_viewport->areaUnderButtons().top());
-            layOutIn(layoutArea);
+        setReplicaDisplay(lab::picture::ReplicaDisplay::Separate);
+        layOutAroundButtons();
+        constexpr int foldedServersMin = 7; // Folding fewer saves little room.
+        const auto isServer = [](const lab::NodeView& node) {
+            return node.kind == lab::NodeKind::Prometheus || node.kind == lab::NodeKind::Alertmanager;
+        };
+        const bool isReadable = m_cardStyle.kind != NodeCardStyle::Kind::Icon && m_viewport->scale() >= m_scale &&
+            m_scene.layout.size.height * m_viewport->scale() <= height() + 1;
+        if (m_snapshot->guide.isCluster && !m_isProjector && !isReadable && !m_viewport->isZoomedByUser() &&
+            std::ranges::count_if(plan().nodes, isServer) >= foldedServersMin) {
+            setReplicaDisplay(lab::picture::ReplicaDisplay::Folded);
+            layOutAroundButtons();
         }
     }
     invalidate();
     Q_EMIT laidOut();
+}
+
+void TopologyView::setReplicaDisplay(lab::picture::ReplicaDisplay replicas)
+{
+    if (std::exchange(m_replicas, replicas) != replicas)
+        m_scene.plan = m_calm.planOf(*m_snapshot, replicas);
+}
+
+void TopologyView::layOutAroundButtons()
+{
+    QRectF layoutArea(rect());
+    layOutIn(layoutArea);
+    const auto buttons = m_viewport->transform().inverted().mapRect(QRectF(m_viewport->areaUnderButtons()));
+    const auto isCovered = [&](const auto& entry) { return toQRectF(entry.second.card).intersects(buttons); };
+    if (std::ranges::any_of(m_scene.layout.cards, isCovered)) {
+        layoutArea.setBottom(m_viewport->areaUnderButtons().top());
+        layOutIn(layoutArea);
+    }
 }
 
 void TopologyView::layOutIn(const QRectF& layoutArea)

@@ -59,6 +59,9 @@ public:
     /// Highlights the nodes in `marks` at the request of another view. The text given for a node replaces that node's
     /// status badge.
     void setMarks(const NodeMarks& marks);
+    /// Lights the links between `nodes`, which an alert passes. std::nullopt ends that.
+    void setWay(std::optional<std::set<std::string>> nodes);
+    std::optional<std::set<std::string>> wayCards() const; ///< Returns the names of the cards that show those nodes.
     /// Sets links that should exist but don't. They are drawn as if they were cut.
     void setMissingLinks(std::vector<lab::LinkView> links);
     /// Makes the view a non-interactive preview of nodes that aren't running.
@@ -195,6 +198,9 @@ private:
     void setHovered(const std::string& card);
 
     void layOut();
+    void layOutAroundButtons();
+    /// Plans the snapshot again, with or without folded replicas.
+    void setReplicaDisplay(lab::picture::ReplicaDisplay replicas);
     void layOutIn(const QRectF& layoutArea);
     void invalidate(); ///< Schedules a repaint of everything.
     void invalidate(const QRectF& area);
@@ -208,7 +214,6 @@ private:
     void repaintDirtyRegion();
     void paintStaticPart(QPainter& painter, const QRect& part) const;
     void paintStatic(QPainter& painter, const QRectF& area) const;
-    void paintGrid(QPainter& painter, const QRectF& area) const;
     void paintFrameMenuArrows(QPainter& painter, const QRectF& area) const;
     void updateAccessibility();
 
@@ -229,6 +234,8 @@ private:
     std::optional<MousePress> m_press;
     std::set<lab::LinkLayer> m_hiddenLayers;
     NodeMarks m_marks;
+    std::optional<std::set<std::string>> m_way;
+    lab::picture::ReplicaDisplay m_replicas = lab::picture::ReplicaDisplay::Separate;
     std::vector<lab::LinkView> m_missingLinks;
     bool m_isPreview = false;
     bool m_isProjector = false, m_hasFooters = false;

@@ -138,6 +138,7 @@ void TopologyViewport::zoomBy(qreal factor, const QPointF& around)
     m_userZoom = std::clamp(m_zoom * factor, std::min(zoomMin, m_zoom), zoomMax);
     updateZoomAndControls();
     scrollBy(transform().map(anchor) - around);
+    Q_EMIT zoomed();
 }
 
 void TopologyViewport::zoomToFit()

@@ -51,6 +51,7 @@ public:
 
 Q_SIGNALS:
     void fitted();
+    void zoomed();
     void transformChanged();
 
 private:

@@ -211,6 +211,12 @@ void BottomPane::setMaximized(bool isMaximized) { m_maximizeButton->setChecked(i
 
 bool BottomPane::isMaximized() const { return m_maximizeButton->isChecked(); }
 
+void BottomPane::setCollapsesTimeLine(bool on)
+{
+    m_collapsesTimeLine = on;
+    updateLayout();
+}
+
 void BottomPane::setCollapsed(bool collapsed)
 {
     if (collapsed == m_isCollapsed)
@@ -256,7 +262,9 @@ void BottomPane::updateLayout()
     const bool isCramped =
         m_displayMode == DisplayMode::SinglePage && height() < singlePageHeightMinEm * Theme::letter();
     if (m_timeLine)
-        m_timeLine->setVisible(m_hasDetails && !isCramped && !(hasPage && current && current->isLiveOnly));
+        m_timeLine->setVisible(m_hasDetails && !isCramped &&
+            !(m_collapsesTimeLine && m_isCollapsed && m_displayMode == DisplayMode::Full) &&
+            !(hasPage && current && current->isLiveOnly));
     if (m_statusBar)
         m_statusBar->setVisible(
             hasPage && m_displayMode == DisplayMode::Full && current && current->visibility == Visibility::WithDetails);

@@ -70,6 +70,7 @@ public:
     void setMaximized(bool isMaximized);
     bool isMaximized() const;
 
+    void setCollapsesTimeLine(bool on); ///< Sets whether a collapsed pane hides the timeline, too.
     void setCollapsed(bool collapsed);
     bool isCollapsed() const { return m_isCollapsed; }
 
@@ -111,7 +112,7 @@ private:
     QToolButton* m_collapseButton = nullptr;
     QStackedWidget* m_stack = nullptr;
     DisplayMode m_displayMode = DisplayMode::Full;
-    bool m_isCollapsed = false, m_hasDetails = true, m_isOnDemand = false;
+    bool m_isCollapsed = false, m_hasDetails = true, m_isOnDemand = false, m_collapsesTimeLine = false;
     bool m_isRequested = false; ///< True from showPage() until dismiss().
     /// The last click expanded the panel, so completing a double click must not collapse it again.
     bool m_wasExpandedByClick = false;

@@ -21,7 +21,7 @@ namespace {
 
 // All sizes are in em. Below the first three, more panes collapse into tabs.
 constexpr double collapseToTabsBelowWidth = 70, collapseToTabsBelowHeight = 36, collapseGuideBelow = 44;
-constexpr double defaultGuideWidth = 27.5, defaultSideWidth = 31, guideMin = 22;
+constexpr double defaultGuideWidth = 27.5, defaultSideWidth = 27, guideMin = 22;
 /// The window width, in em, below which the exercise guide gets only its minimum width.
 constexpr double narrowGuideBelow = 92;
 /// Default pane heights, in em. The topology view gets topologyHeightPreferred, which fits full-size node cards. The
@@ -31,6 +31,7 @@ constexpr double topologyHeightPreferred = 40, bottomPaneDefaultMin = 12.5, bott
 constexpr double paneHeightStep = 4;
 constexpr double topologyHeightMin = 13, bottomPaneMin = 8;
 constexpr double savedPaneSizeMax = 200;
+constexpr QLatin1String collapsedKey{"panes/historyFolded"};
 
 /// Saves a pane's size in the settings, and returns it in em.
 double savePaneSize(const char* pane, int pixels)
@@ -110,7 +111,7 @@ LabPanes::LabPanes(QWidget* guide, QWidget* topology, BottomPane* bottomPane, QW
     m_columns->addWidget(m_mainArea);
     m_columns->setStretchFactor(1, 1);
     m_column->addWidget(m_columns, 1);
-    bottomPane->setCollapsed(QSettings().value(QStringLiteral("panes/historyFolded"), false).toBool());
+    bottomPane->setCollapsed(QSettings().value(collapsedKey).toBool());
     fillTabs();
 
     connect(m_columns, &QSplitter::splitterMoved, this, [this] {
@@ -120,7 +121,8 @@ LabPanes::LabPanes(QWidget* guide, QWidget* topology, BottomPane* bottomPane, QW
     });
     connect(m_rows, &QSplitter::splitterMoved, this, &LabPanes::onBottomPaneResized);
     connect(bottomPane, &BottomPane::collapsedChanged, this, [this](bool isCollapsed) {
-        QSettings().setValue(QStringLiteral("panes/historyFolded"), isCollapsed);
+        if (!m_isGuideOnRight)
+            QSettings().setValue(collapsedKey, isCollapsed);
         updateLayout();
     });
     connect(bottomPane->tabs(), &TabStrip::currentChanged, this, [this](const QString& page) {
@@ -165,7 +167,10 @@ void LabPanes::setPaneHeight(lab::PaneHeight height)
 
 void LabPanes::setGuideOnRight(bool isOnRight)
 {
-    m_isGuideOnRight = isOnRight;
+    if (std::exchange(m_isGuideOnRight, isOnRight) != isOnRight) { // A design begins with the topology alone.
+        m_bottomPane->setCollapsesTimeLine(isOnRight);
+        m_bottomPane->setCollapsed(isOnRight || QSettings().value(collapsedKey).toBool());
+    }
     updateLayout();
 }
 

@@ -64,8 +64,11 @@ RunPanes::RunPanes(LabAccess& lab, QWidget* leftPane, QWidget* page)
 void RunPanes::makeCanvas(QWidget* page)
 {
     auto* box = new QWidget(page);
-    m_canvasColumn = new QVBoxLayout(box);
-    m_canvasColumn->setContentsMargins(0, 0, 0, 0);
+    m_canvasRow = new QHBoxLayout(box);
+    m_canvasRow->setContentsMargins(0, 0, 0, 0);
+    m_canvasRow->setSpacing(0);
+    m_canvasColumn = new QVBoxLayout;
+    m_canvasRow->addLayout(m_canvasColumn, 1);
     m_canvasColumn->setSpacing(0);
     m_canvas = new QStackedWidget(box);
     m_canvas->setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Ignored); // it gives way to the editor

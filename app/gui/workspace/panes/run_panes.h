@@ -9,6 +9,7 @@
 #include <optional>
 #include <string>
 
+class QHBoxLayout;
 class QStackedWidget;
 class QVBoxLayout;
 class QWidget;
@@ -75,6 +76,7 @@ public:
     /// Returns the vertical layout that holds the topology view and the node table. The owning page can add widgets
     /// above and below them.
     QVBoxLayout* canvasColumn() const { return m_canvasColumn; }
+    QHBoxLayout* canvasRow() const { return m_canvasRow; } ///< Holds canvasColumn().
     TopologyView* topology() const { return m_topology; }
     TopologyLegend* legend() const { return m_legend; }
     NodeTable* table() const { return m_table; }
@@ -103,6 +105,7 @@ private:
     InspectorPanel* m_inspector;
     EventsPanel* m_events;
     BottomPane* m_bottomPane;
+    QHBoxLayout* m_canvasRow = nullptr;
     QVBoxLayout* m_canvasColumn = nullptr;
     QStackedWidget* m_canvas = nullptr;
     TopologyView* m_topology = nullptr;

@@ -7,6 +7,7 @@
 #include "export/documents/summary.h"
 #include "export/target.h"
 #include "lint/server_facts.h"
+#include "redact/messages.h"
 
 #include <algorithm>
 #include <map>
@@ -217,10 +218,16 @@ std::string renderReport(const ExportResult& exported)
 
 void writeExportDocuments(ExportResult& exported)
 {
+    auto userTexts = exported.ownFiles; // The user may have written a secret into them, which a document may quote.
+    for (const ExportedFile& file : exported.files)
+        if (file.generatedText)
+            userTexts[file.path] = deploy::textOf(file.lines);
+    const auto secrets = redact::findSecretsInFiles(userTexts);
     for (const auto& [path, text] : {std::pair("README.md", renderReadme(exported)),
              std::pair("RECIPES.md", exported.runbook.recipes), std::pair("REPORT.md", renderReport(exported))}) {
         std::erase_if(exported.files, [&path = path](const ExportedFile& file) { return file.path == path; });
-        exported.files.push_back({.path = path, .lines = deploy::linesOf(text)});
+        exported.files.push_back(
+            {.path = path, .lines = deploy::linesOf(userTexts.empty() ? text : redact::redactMessage(text, secrets))});
     }
     std::ranges::sort(exported.files, {}, &ExportedFile::path);
 }

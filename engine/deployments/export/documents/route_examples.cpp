@@ -6,6 +6,7 @@
 #include "export/configuration/second_receiver.h"
 #include "export/documents/markdown.h"
 #include "export/targets/writers.h"
+#include "settings/inhibitions.h"
 
 #include <algorithm>
 #include <map>
@@ -31,6 +32,48 @@ bool isPortableLabel(const model::Labels::View& label)
         return c < ' ' || c == '"' || c == '\\' || c == 0x7f;
     });
 }
+
+std::string formatAmtoolLabels(const model::Labels& labels)
+{
+    std::string out;
+    for (const auto& [name, value] : labels)
+        out += " " + quotedForShell(std::string(name) + "=\"" + std::string(value) + "\"");
+    return out;
+}
+
+/// The test alerts of Verify, none of which may inhibit another.
+class TestAlertSet {
+public:
+    TestAlertSet(const ExportPlan& plan, const deploy::AlertmanagerSetup& setup)
+        : m_rules(deploy::readInhibitRules(
+              yaml::load(deploy::textOf(plan.alertmanager.files.front().back().lines), {}, yaml::Dialect::GoV2)
+                  .value_or(yaml::Node())))
+    {
+        collectMatchedNames(setup.route, m_routedNames);
+        for (const char* name : {"TryIt", "TryAgain"})
+            m_alerts.push_back({{"alertname", name}, {"severity", plan.severity}});
+    }
+
+    /// Adds the example, and returns its arguments for amtool. It gets values of its own for the labels that an
+    /// inhibition compares. Returns std::nullopt if one alert would still inhibit another.
+    std::optional<std::string> add(const RouteExample& example)
+    {
+        model::Labels labels = example.labels;
+        for (const alertmanager::InhibitRuleConfig& rule : m_rules)
+            for (const std::string& name : rule.equal)
+                if (!m_routedNames.contains(name) && model::isValidLabelName(name))
+                    labels.set(name, "test-" + std::to_string(m_alerts.size() - 1));
+        if (deploy::makeInhibitionTest(m_rules, m_alerts)(labels) ||
+            std::ranges::any_of(m_alerts, deploy::makeInhibitionTest(m_rules, {labels})))
+            return std::nullopt;
+        return formatAmtoolLabels(m_alerts.emplace_back(std::move(labels)));
+    }
+
+private:
+    deploy::InhibitRules m_rules;
+    std::set<std::string, std::less<>> m_routedNames;
+    std::vector<model::Labels> m_alerts;
+};
 
 } // namespace
 
@@ -82,9 +125,9 @@ std::vector<RouteExample> routeExampleAlerts(const deploy::AlertmanagerSetup& se
             if (names.contains(label.first) || (isAlsoKept && isPortableLabel(label) && isAlsoKept(label.second))) {
                 isPortable = isPortable && isPortableLabel(label);
                 labels.emplace(label);
-                example.arguments +=
-                    " " + quotedForShell(std::string(label.first) + "=\"" + std::string(label.second) + "\"");
+                example.labels.set(label.first, label.second);
             }
+        example.arguments = formatAmtoolLabels(example.labels);
         if (!isPortable || !seen.insert(example.arguments).second)
             continue;
         for (const deploy::DeployedRoute* route : setup.matchingRoutes(labels))
@@ -116,15 +159,23 @@ void addReceiverVerification(const ExportPlan& plan, const std::vector<model::La
     const auto isHeartbeat = [&](const RouteExample& example) { return example.alertName == plan.heartbeatAlert; };
     std::ranges::stable_partition(examples, isHeartbeat); // It tries its receivers by itself.
     std::vector<std::string> commands, tried;
-    for (const RouteExample& example : examples)
+    TestAlertSet sent(plan, setup);
+    const auto isUntried = [&](const std::string& receiver) { return untried.contains(receiver); };
+    for (const RouteExample& example : examples) {
+        if (std::ranges::none_of(example.receivers, isUntried))
+            continue;
+        const auto arguments = isHeartbeat(example) ? std::string() : sent.add(example);
+        if (!arguments)
+            continue;
+        if (!isHeartbeat(example))
+            commands.push_back(runbook.amtool + "alert add" + *arguments);
         for (const std::string& receiver : example.receivers)
-            if (untried.erase(receiver) > 0 && !isHeartbeat(example)) {
-                addNoteOnce(commands, runbook.amtool + "alert add" + example.arguments);
+            if (untried.erase(receiver) > 0 && !isHeartbeat(example))
                 tried.push_back(markdownCode(receiver));
-            }
+    }
     if (!untried.empty())
         firstTest->description += " No step tries " + joined(untried, ", ", markdownCode) +
-            ", because HA Lab found no labels that lead there.";
+            ", because HA Lab found no labels that lead there beside the other test alerts.";
     if (commands.empty())
         return;
     RunbookStep step{joined(commands, "\n"),

@@ -15,6 +15,7 @@ namespace halab::exports {
 
 struct RouteExample {
     std::string alertName;
+    model::Labels labels;
     std::string arguments; ///< Its labels, quoted for a shell. Each follows a space.
     std::vector<std::string> receivers;
 };

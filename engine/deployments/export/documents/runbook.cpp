@@ -135,6 +135,14 @@ void completeRunbook(const ExportTarget& target, const ExportPlan& plan, Runbook
     runbook.releases = describeReleases(plan) + "\n" + describeRealRuns(plan.platform);
     runbook.recipes = renderRecipes(plan, runbook);
     runbook.prerequisites = allPrerequisites(target, plan, std::move(runbook.prerequisites));
+    for (const PlannedServer& member : plan.prometheus.members)
+        if (member.server != nullptr && member.server->prometheus)
+            for (const deploy::ScrapeJob& job : member.server->prometheus->jobs)
+                if (job.exporterAddress && job.metricsPath == "/probe")
+                    addNoteOnce(runbook.prerequisites,
+                        "blackbox_exporter at " + markdownCode(*job.exporterAddress) +
+                            ", with the module that the job " + markdownCode(job.name.value) +
+                            " names. The export does not install it.");
     if ((!plan.prometheus.empty() && !plan.prometheus.web.hasTls) ||
         (!plan.alertmanager.empty() && !plan.alertmanager.web.hasTls))
         runbook.advice.insert(0,

@@ -26,6 +26,15 @@ const deploy::DeployedRoute* findFallbackRoute(const deploy::DeployedRoute& root
         : nullptr;
 }
 
+/// Returns the longest time from a failure in `job` until `sender` fires the rule.
+Duration firingDelayOf(const AlertSender& sender, const DeployedRule& rule, const std::string& job)
+{
+    const deploy::PrometheusSetup& setup = *sender.server->prometheus;
+    const auto scraped = sender.scrapeIntervals.find(job);
+    return (scraped == sender.scrapeIntervals.end() ? setup.scrapeInterval : scraped->second) +
+        rule.interval.value_or(setup.evaluationInterval) + rule.holdDuration;
+}
+
 /// An alert that is not routed yet.
 struct FiredAlert {
     RoutedAlert alert;
@@ -64,7 +73,10 @@ public:
         for (std::size_t i = 0; i < rules.size(); ++i) {
             const auto [entry, isNew] = indexByName.try_emplace(rules[i]->title, m_out.rules.size());
             if (isNew)
-                m_out.rules.push_back({.name = rules[i]->title, .isAdded = rules[i]->isAdded});
+                m_out.rules.push_back({.name = rules[i]->title,
+                    .alertName = rules[i]->text.name,
+                    .labels = {rules[i]->text.labels.begin(), rules[i]->text.labels.end()},
+                    .isAdded = rules[i]->isAdded});
             for (const deploy::AlertCondition& condition : conditions[i])
                 addAlerts(*rules[i], condition, classesMax, m_out.rules[entry->second]);
         }
@@ -89,6 +101,7 @@ private:
             row.server = server.name;
             row.matchers = route->writtenMatchers();
             row.receiver = route->receiver.value;
+            row.groupWait = route->groupWait;
             row.notifies = notifying.contains(row.receiver);
             for (std::size_t i = 0; i < route->routes.size(); ++i) {
                 RouteRow& child = rows[&route->routes[i]];
@@ -182,6 +195,11 @@ private:
         }
         for (auto& [alert, senders] : fired) {
             alert.delivery = m_setup.deliver(rule.text, senders, alert.series);
+            alert.firingDelay = Duration::max();
+            for (const AlertSender* sender : senders) {
+                alert.servers.push_back(sender->server->name);
+                alert.firingDelay = std::min(alert.firingDelay, firingDelayOf(*sender, rule, m_out.jobOf(alert)));
+            }
             for (const std::size_t route : alert.delivery.routes) {
                 alert.rows.push_back(m_routes[route].second);
                 m_reached.insert(m_routes[route].first);

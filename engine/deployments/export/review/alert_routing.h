@@ -5,7 +5,7 @@
 // could bring count as missing.
 
 #include "export/review/alert_delivery.h"
-#include "settings/static_targets.h"
+#include "settings/alert_evaluator.h"
 
 #include <optional>
 #include <set>
@@ -29,6 +29,7 @@ struct RouteRow {
     /// True for a default route that does not get the alerts of the routes with `continue: true`.
     bool missesContinuedAlerts = false;
     Obstacle obstacle = Obstacle::None;
+    Duration groupWait{};
 };
 
 /// The alert that one rule fires for one class of targets.
@@ -38,10 +39,14 @@ struct RoutedAlert {
     model::Labels series = {}; ///< The result of the rule's expression.
     AlertDelivery delivery = {};
     std::vector<std::size_t> rows = {}; ///< Indices into AlertRouting::rows.
+    std::vector<std::string> servers = {}; ///< The Prometheus servers that fire it.
+    Duration firingDelay{}; ///< The longest time from a failure until one of them fires.
 };
 
 struct RoutedRule {
     std::string name; ///< The alert's name. A server's second rule of that name is "NAME (2)", as in lab::DesignedRule.
+    std::string alertName = {};
+    deploy::RuleLabels labels = {};
     bool isAdded = false; ///< True for a rule about the servers that an export has written.
     bool isExact = true; ///< False if its expression may give the alerts other labels.
     bool isComplete = true; ///< False if it reads more classes of targets than were evaluated.

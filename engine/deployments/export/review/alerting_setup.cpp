@@ -1,5 +1,6 @@
 #include "export/review/alerting_setup.h"
 
+#include "base/durations.h"
 #include "base/edit/yaml_nodes.h"
 #include "base/text.h"
 #include "deploy/upstream_releases.h"
@@ -35,6 +36,8 @@ void addSenderJobs(const yaml::Node& root, AlertSender& out)
             if (std::ranges::none_of(yaml::itemsOf(nodeAt(root, job.path), "relabel_configs"), setsJob))
                 targets.labels.set("job", targets.job);
         }
+        if (job.interval)
+            out.scrapeIntervals[job.name.value] = *job.interval;
         out.jobs.push_back(std::move(job));
     }
 }
@@ -128,6 +131,7 @@ void AlertingSetup::addRuleFile(const AlertSender& sender, const yaml::Node* roo
             auto& namesakes = m_rulesByName[text.name];
             const auto [index, isNew] = m_indexByRule.try_emplace(text, namesakes.size());
             if (isNew) {
+                const auto interval = parseDuration(memberText(&group, "interval"));
                 std::ptrdiff_t number = 1;
                 for (const DeployedRule& earlier : namesakes)
                     number += earlier.text.isAlert ? std::ranges::count(earlier.senders, &sender) : 0;
@@ -135,6 +139,8 @@ void AlertingSetup::addRuleFile(const AlertSender& sender, const yaml::Node* roo
                     m_alertingRules.emplace_back(text.name, namesakes.size());
                 namesakes.push_back({.text = text,
                     .title = number == 1 ? text.name : text.name + " (" + std::to_string(number) + ")",
+                    .holdDuration = parseDuration(memberText(&node, "for")).value_or(Duration{}),
+                    .interval = interval ? std::optional(*interval) : std::nullopt,
                     // The user may have written a rule of their own into the generated file.
                     .isAdded = isGenerated && (isAddedAlert(text.name) || text.expression == "vector(1)")});
             }

@@ -36,12 +36,15 @@ struct AlertSender {
     std::vector<deploy::ScrapeJob> jobs = {};
     std::vector<deploy::StaticTarget> targets = {};
     std::vector<deploy::TargetClass> discoveredTargets = {}; ///< One class without addresses for each such job.
+    std::map<std::string, Duration> scrapeIntervals = {}; ///< Of the jobs that have their own.
 };
 
 struct DeployedRule {
     RuleText text;
     std::string title =
         {}; ///< Its name, with a suffix such as " (2)" if its first server has earlier rules of that name.
+    Duration holdDuration{}; ///< Its `for`.
+    std::optional<Duration> interval = {}; ///< That of its group.
     bool isAdded = false; ///< An export has written it.
     std::vector<const AlertSender*> senders = {}; ///< The servers that evaluate it.
 };

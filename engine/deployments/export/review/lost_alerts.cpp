@@ -119,10 +119,9 @@ public:
         for (const AlertVerdict& part : {other->second, compareEachTarget(rule, *counterpart)})
             if (part.fate >= AlertFate::MaybeLost)
                 keepWorse(out, AlertFate::MaybeLost, part.reason);
-        auto receivers = exported.receivers;
+        std::map<std::string, ReceiverDelivery> receivers;
         for (const RoutedAlert& alert : m_exportedRouting.findRule(counterpart->title)->alerts)
-            if (alert.isLikely)
-                receivers.insert(alert.delivery.receivers.begin(), alert.delivery.receivers.end());
+            receivers.insert(alert.delivery.receivers.begin(), alert.delivery.receivers.end());
         for (const auto& [receiver, delivery] : receivers)
             if (const auto reason = m_unreachableReceivers.find(receiver); reason != m_unreachableReceivers.end())
                 keepWorse(out, AlertFate::Waiting, reason->second);

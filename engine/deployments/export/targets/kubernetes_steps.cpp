@@ -112,6 +112,11 @@ void addKubernetesSteps(const ExportPlan& plan, ExportResult& out, const Kuberne
         if (group->empty())
             continue;
         runbook.prerequisites.push_back(describePodNeeds(*group));
+        if (const std::size_t zones = countZones(*group); zones > 1)
+            addNoteOnce(runbook.prerequisites,
+                "Nodes in at least " + std::to_string(zones) +
+                    " zones, which their label `topology.kubernetes.io/zone` names. Without these labels, the pods "
+                    "stay pending. `kubectl get nodes --label-columns topology.kubernetes.io/zone` shows them.");
         wait += (wait.empty() ? "" : " && ") + waitForPodsCommand(plan, *group);
         if (!platform.hasOperator || group->secretFiles.empty())
             continue;

@@ -3,6 +3,7 @@
 #include "base/i18n.h"
 #include "cluster/design/design_links.h"
 #include "cluster/design/forms/design_form.h"
+#include "cluster/design/forms/scrape_jobs.h"
 #include "cluster/design/link_settings.h"
 #include "cluster/design/stand_ins.h"
 
@@ -27,6 +28,8 @@ Result<std::string> editStandInLink(
         for (const std::string& server : servers) {
             if (change.verb == DesignEdit::unlink)
                 HALAB_TRY(removeDesignPart(design, part, server));
+            else if (part.kind != PartKind::Receiver)
+                HALAB_TRY(copyJob(design, *std::ranges::find(design.nodes, server, &NodeSpec::name), part.name));
             else
                 HALAB_TRY(writeForm(design, {.kind = part.kind}, values, server));
         }

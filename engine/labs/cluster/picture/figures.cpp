@@ -14,12 +14,11 @@ namespace halab::lab::picture {
 namespace {
 
 // All in em.
-constexpr double zoneFontSize = 1, machineFontSize = 0.86, jobFontSize = 1.05, countFontSize = 0.92;
 constexpr double jobPadding = 0.8, jobLineHeight = 1.35, titleIconWidth = 1.1;
 
 double frameFontSize(const DiagramFrame& frame, double em)
 {
-    return (frame.isZone ? zoneFontSize : machineFontSize) * em;
+    return std::max(frame.isZone ? em : cardDetailScale * em, nameFontPixelsMin);
 }
 
 /// The arrangement of the target dots on a job card.
@@ -136,8 +135,8 @@ Size jobCardSize(const JobCard& job, double em, const TextWidthFunction& textWid
 {
     const DotGrid grid(job.dots.size());
     const auto total = std::to_string(job.dots.size());
-    const double contentWidth = std::max({textWidth(escapeLineForDisplay(job.title), jobFontSize * em, true),
-        textWidth(formatText(I18n::tr("%1 of %2 running"), {total, total}), countFontSize * em, false) + em / 2,
+    const double contentWidth = std::max({textWidth(escapeLineForDisplay(job.title), cardNameScale * em, true),
+        textWidth(formatText(I18n::tr("%1 of %2 running"), {total, total}), cardDetailScale * em, false) + em / 2,
         double(std::min(grid.perRow, job.dots.size())) * grid.pitch * em});
     return {contentWidth + 2 * jobPadding * em,
         (jobHeaderHeight(job) + double(grid.rows) * grid.pitch + jobPadding * 0.8) * em};
@@ -162,11 +161,11 @@ void addJobCardContent(const DiagramScene& scene, const NodeView& card, const st
     const bool isRunning = card.state == NodeState::Running;
     Box line{
         box.x + jobPadding * em, box.y + jobPadding * 0.7 * em, box.width - 2 * jobPadding * em, jobLineHeight * em};
-    out.push_back(textFigure(line, escapeLineForDisplay(job.title), jobFontSize * em,
+    out.push_back(textFigure(line, escapeLineForDisplay(job.title), cardNameScale * em,
         isRunning ? DiagramColor::Text : DiagramColor::Muted, true));
     line.y += line.height;
     if (job.dots.size() > 1)
-        out.push_back(textFigure(line, card.stateText, countFontSize * em, DiagramColor::Muted));
+        out.push_back(textFigure(line, card.stateText, cardDetailScale * em, DiagramColor::Muted));
     for (std::size_t i = 0; i < job.dots.size(); ++i) {
         const auto cell = dotBox(scene, card.name, i), dot = cell.expanded(-cell.width * 0.14);
         if (job.dots[i].isRunning) // stopped targets are rings, so that they differ by more than colour

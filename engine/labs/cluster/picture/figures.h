@@ -11,6 +11,10 @@
 
 namespace halab::lab::picture {
 
+/// The type scale of all cards and frames, in em.
+inline constexpr double cardNameScale = 1.05, cardDetailScale = 0.92;
+inline constexpr double nameFontPixelsMin = 11; ///< A smaller name is hard to read.
+
 /// A semantic colour, which the theme maps to an actual one.
 enum class DiagramColor {
     None,
@@ -71,6 +75,8 @@ struct DiagramFocus {
     /// For each receiver that is drawn as a phone, the nodes that have notified it in this step. Its other links are
     /// grey. A demo also lists the senders of alerts.
     std::map<std::string, std::set<std::string>> senders = {};
+    /// The cards on the way of an alert that the user follows. The links between them are lit, and all others faint.
+    std::optional<std::set<std::string>> way = {};
 };
 
 Figure textFigure(const Box& box, std::string text, double fontSize, DiagramColor color, bool isBold = false);

@@ -32,6 +32,25 @@ const std::string& focusedCard(const DiagramFocus& focus)
     return focus.hovered.empty() ? focus.selected : focus.hovered;
 }
 
+/// Returns true if `link` carries the alert that the user follows, or the samples that make it fire.
+bool isOnWay(const DiagramPlan& plan, const LinkView& link, const DiagramFocus& focus)
+{
+    const bool carriesAlert = link.layer == LinkLayer::Alert || link.layer == LinkLayer::Notification ||
+        (link.layer == LinkLayer::Scrape && plan.cardOf(link.to)->kind == NodeKind::Target);
+    return focus.way && carriesAlert && focus.way->contains(link.from) && focus.way->contains(link.to) && !link.cut &&
+        isAlive(*plan.cardOf(link.from)) && isAlive(*plan.cardOf(link.to));
+}
+
+/// Lights a line on the followed way, and makes any other faint.
+void styleForWay(Figure& line, LinkLayer layer, bool isLit)
+{
+    line.opacity = isLit ? 1 : faintOpacity;
+    if (!isLit)
+        return;
+    line.color = layer == LinkLayer::Notification ? DiagramColor::Notification : DiagramColor::Alert;
+    line.width = std::max(line.width, 2.2);
+}
+
 void styleAsBroken(Figure& line, bool isCut)
 {
     line.color = isCut ? DiagramColor::Alert : DiagramColor::Muted;
@@ -73,13 +92,15 @@ void addBundleLines(const DiagramScene& scene, std::size_t bundleIndex, const Di
     const auto& plan = scene.plan;
     const auto& bundle = plan.bundles[bundleIndex];
     const auto& geometry = scene.layout.bundles[bundleIndex];
-    std::set<std::string> busy, connected; // cards with an active link, and with an uncut link
+    std::set<std::string> busy, connected, lit; // cards with an active link, an uncut one, and one on the way
     for (const auto& link : plan.links) {
         if (plan.bundleOf(link) != &bundle || link.cut)
             continue;
         connected.insert({link.from, link.to});
         if (isLinkActive(plan, link) && isAlive(*plan.cardOf(link.from)))
             busy.insert({link.from, link.to});
+        if (isOnWay(plan, link, focus))
+            lit.insert({link.from, link.to});
     }
     const bool isDimmed = bundle.from.contains(focusedCard(focus)) || bundle.to.contains(focusedCard(focus));
     const auto opacity = [&](bool isActive) {
@@ -90,6 +111,8 @@ void addBundleLines(const DiagramScene& scene, std::size_t bundleIndex, const Di
         auto line = lineFigure(bundle.layer, path, false);
         line.width = bundle.layer == LinkLayer::Gossip ? 2.2 : line.width * 2;
         line.opacity = opacity(!busy.empty());
+        if (focus.way)
+            styleForWay(line, bundle.layer, !lit.empty());
         out.push_back(std::move(line));
     }
     for (const auto* stubs : {&geometry.sourceStubs, &geometry.targetStubs}) {
@@ -100,6 +123,8 @@ void addBundleLines(const DiagramScene& scene, std::size_t bundleIndex, const Di
             if (!works)
                 styleAsBroken(line, isCut);
             line.opacity = opacity(isCut || (works && busy.contains(card))) * (works || isCut ? 1 : 0.6);
+            if (focus.way && !isCut)
+                styleForWay(line, bundle.layer, lit.contains(card));
             addLineWithArrowhead(std::move(line), works && stubs == &geometry.targetStubs, out);
         }
     }
@@ -222,6 +247,8 @@ void addLine(const DiagramScene& scene, const LinkView& link, const DiagramFocus
     line.opacity = (works && isActive) || watchesPeer || standsOut ? strongOpacity : focus.idleOpacity;
     if (!focus.hovered.empty() && !touches(link, focus.hovered))
         line.opacity = faintOpacity;
+    if (focus.way && !link.cut)
+        styleForWay(line, link.layer, isOnWay(plan, link, focus));
     if (isSelected(link, focus)) {
         out.push_back({.kind = line.kind,
             .box = line.box,

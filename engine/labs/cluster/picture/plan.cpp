@@ -91,7 +91,8 @@ constexpr std::size_t unbundledReceiversMax = 3; ///< For several Alertmanagers,
 
 /// Adds the frames that are drawn around zones and machines to `plan`. Returns the names of the machines that got a
 /// frame.
-std::set<std::string> planFrames(const Snapshot& snapshot, const std::vector<NodeView>& nodes, DiagramPlan& plan)
+std::set<std::string> planFrames(
+    const Snapshot& snapshot, const std::vector<NodeView>& nodes, ReplicaDisplay replicas, DiagramPlan& plan)
 {
     std::set<std::string> targetOnlyMachines, framed;
     for (const auto& node : nodes)
@@ -104,7 +105,8 @@ std::set<std::string> planFrames(const Snapshot& snapshot, const std::vector<Nod
     for (const auto& zone : snapshot.site.zones)
         plan.frames.push_back({.name = zone.name, .isZone = true, .isOff = zone.isOff, .isCutOff = zone.isCutOff});
     for (const auto& machine : snapshot.site.machines)
-        if ((targetOnlyMachines.size() <= targetMachinesMax || !targetOnlyMachines.contains(machine.name)) &&
+        if (replicas == ReplicaDisplay::Separate &&
+            (targetOnlyMachines.size() <= targetMachinesMax || !targetOnlyMachines.contains(machine.name)) &&
             framed.insert(machine.name).second)
             plan.frames.push_back({.name = machine.name,
                 .zone = machine.zone,
@@ -122,9 +124,13 @@ void planJobCard(const std::string& name, JobCard job, const std::vector<const N
     DiagramPlan& plan)
 {
     auto& card = plan.nodes[plan.cardIndexByName.at(members.front()->name)];
-    if (job.dots.size() == 1 && !hasManyTargets && job.zone.empty())
+    if (job.dots.size() == 1 && !hasManyTargets && job.zone.empty() && card.standsInFor.empty())
         return;
-    if (job.dots.size() > 1 && !name.empty())
+    if (card.kind != NodeKind::Target)
+        job.title = members.size() == 1
+            ? card.name
+            : std::to_string(members.size()) + " × " + std::string(kindOf(card.kind).displayName);
+    else if (job.dots.size() > 1 && !name.empty())
         job.title = formatText(I18n::tr("job %1"), {name});
     else
         job.title = members.size() == 1 ? card.name : I18n::tr("targets");
@@ -134,18 +140,20 @@ void planJobCard(const std::string& name, JobCard job, const std::vector<const N
             formatText(I18n::tr("%1 of %2 running"), {std::to_string(running), std::to_string(job.dots.size())});
     if (members.size() > 1) {
         card.name.insert(0, "*");
+        for (const NodeView* member : members) // the card's links are busy if those of any member are
+            card.alertsFiring = std::max(card.alertsFiring, member->alertsFiring);
         card.state = running > 0 ? NodeState::Running : card.state;
         plan.cardIndexByName.emplace(card.name, plan.cardIndexByName.at(members.front()->name));
     }
     plan.jobs.emplace(card.name, std::move(job));
 }
 
-void planCards(const Snapshot& snapshot, DiagramPlan& plan)
+void planCards(const Snapshot& snapshot, ReplicaDisplay replicas, DiagramPlan& plan)
 {
     auto nodes = snapshot.nodes;
     for (auto& node : nodes)
         node.kind = actsAsScrapeTarget(snapshot, node) ? NodeKind::Target : node.kind;
-    const auto framed = planFrames(snapshot, nodes, plan);
+    const auto framed = planFrames(snapshot, nodes, replicas, plan);
     const bool hasManyTargets =
         std::size_t(std::ranges::count(nodes, NodeKind::Target, &NodeView::kind)) > separateTargetsMax;
     std::map<std::string_view, const LinkView*> scrapes;
@@ -155,18 +163,22 @@ void planCards(const Snapshot& snapshot, DiagramPlan& plan)
     std::map<std::string_view, std::string> zones;
     for (const auto& machine : snapshot.site.machines)
         zones[machine.name] = machine.zone;
-    // By job, machine and zone.
-    std::map<std::tuple<std::string, std::string, std::string>, std::pair<JobCard, std::vector<const NodeView*>>>
+    // By job, machine, zone and kind.
+    std::map<std::tuple<std::string, std::string, std::string, NodeKind>,
+        std::pair<JobCard, std::vector<const NodeView*>>>
         groups;
     for (auto& node : nodes) {
         const auto zone = framed.contains(node.machine) ? std::string() : zones[std::string_view(node.machine)];
         const auto machine = framed.contains(node.machine) ? node.machine : std::string();
-        if (node.kind == NodeKind::Target && (hasManyTargets || snapshot.guide.steps.empty())) {
-            const auto* scrape = scrapes[node.name];
-            auto& [job, members] = groups[{scrape ? scrape->job : std::string(), machine, zone}];
+        const bool isFolded = replicas == ReplicaDisplay::Folded &&
+            (node.kind == NodeKind::Prometheus || node.kind == NodeKind::Alertmanager);
+        if (isFolded || (node.kind == NodeKind::Target && (hasManyTargets || snapshot.guide.steps.empty()))) {
+            const auto* scrape = isFolded ? nullptr : scrapes[node.name];
+            auto& [job, members] = groups[{scrape ? scrape->job : std::string(), machine, zone, node.kind}];
             job.zone = zone;
             job.dots.insert(job.dots.end(), scrape ? std::size_t(scrape->addressCount) : 1,
-                {.node = node.name, .isRunning = node.state == NodeState::Running});
+                {.node = node.name,
+                    .isRunning = node.state == NodeState::Running || node.state == NodeState::Settling});
             members.push_back(&node);
             if (members.size() > 1) {
                 plan.cardIndexByName.emplace(node.name, plan.cardIndexByName.at(members.front()->name));
@@ -339,10 +351,10 @@ bool DiagramPlan::hasSameLayoutAs(const DiagramPlan& other) const
         std::ranges::equal(frames, other.frames, {}, frame, frame);
 }
 
-DiagramPlan planDiagram(const Snapshot& snapshot)
+DiagramPlan planDiagram(const Snapshot& snapshot, ReplicaDisplay replicas)
 {
     DiagramPlan plan;
-    planCards(snapshot, plan);
+    planCards(snapshot, replicas, plan);
     for (auto& node : plan.nodes) {
         node.cardTitle = receiverTitleOf(snapshot, node);
         node.routeText = receiverRouteOf(snapshot, node);

@@ -95,7 +95,12 @@ struct DiagramPlan {
     bool hasSameLayoutAs(const DiagramPlan& other) const;
 };
 
-DiagramPlan planDiagram(const Snapshot& snapshot);
+enum class ReplicaDisplay {
+    Separate,
+    Folded, ///< The servers of one kind in a zone share a card with a dot for each, and machines get no frame.
+};
+
+DiagramPlan planDiagram(const Snapshot& snapshot, ReplicaDisplay replicas = ReplicaDisplay::Separate);
 
 } // namespace picture
 

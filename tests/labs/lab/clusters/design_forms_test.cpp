@@ -148,6 +148,19 @@ private Q_SLOTS:
                                     << "expression";
         QTest::newRow("for") << "rule ShopDown;for=5"
                              << "for";
+        const QString probe = "probe +;name=site;prober=box.example.org:9115;";
+        QTest::newRow("probe without a scheme") << probe + "addresses=example.org"
+                                                << "addresses";
+        QTest::newRow("probe with a password") << probe + "addresses=https://u:SECRET@example.org/"
+                                               << "addresses";
+        QTest::newRow("exporter without a port") << probe + "prober=box.example.org"
+                                                 << "prober";
+        QTest::newRow("host in two groups") << "targets shop;addresses.new=api1.example.org:8443"
+                                            << "addresses.new";
+        QTest::newRow("inhibition by any alert") << "inhibition +;preset=custom;target=a=b"
+                                                 << "source";
+        QTest::newRow("matcher as a label name") << "inhibition +;equal=job=node"
+                                                 << "equal";
         QTest::newRow("retention in days") << "server alertmanager-1;retention=5d"
                                            << "retention";
     }
@@ -235,6 +248,40 @@ private Q_SLOTS:
         for (const auto& [key, value] : readForm(design, {partOfEdit(change)->kind, *name}).values())
             if (change.values.contains(key))
                 QCOMPARE(value, change.values.at(key));
+    }
+
+    void hostJoinsOnlyTheGroupInWhoseFieldItStands()
+    {
+        auto design = test::makeCompanyDesign();
+        const auto groupsAfter = [&](const char* edit) {
+            const auto result = applyDesignEdit(design, test::parseFormEdit(edit));
+            auto values = readForm(design, {PartKind::Targets, "shop"}).values();
+            return result ? values["addresses.1"] + "|" + values["labels.1"] + "|" + values["addresses.2"] + "|" +
+                    values["labels.2"]
+                          : result.error().message;
+        };
+        QCOMPARE(groupsAfter("targets shop;addresses=a.org:1;addresses.new=b.org:1;labels.new=team=db"),
+            R"(a.org:1||b.org:1|team="db")");
+        QCOMPARE(groupsAfter("targets shop;addresses.1=a.org:1 c.org:1;labels.2=team=web"),
+            "a.org:1\nc.org:1||b.org:1|team=\"web\"");
+        QCOMPARE(groupsAfter("targets shop;addresses.2="), "|||");
+        QCOMPARE(readForm(design, {PartKind::Targets, "shop"}).values().at("addresses"), "a.org:1\nc.org:1");
+    }
+
+    void ticksAddAndRemoveReadyMadeRules()
+    {
+        auto design = test::makeCompanyDesign();
+        const auto rulesAfter = [&](const char* edit) {
+            const auto result = applyDesignEdit(design, test::parseFormEdit(edit));
+            auto names = listDesignParts(design, PartKind::Rule);
+            std::ranges::sort(names);
+            return result ? joined(names, " ") : result.error().message;
+        };
+        QCOMPARE(rulesAfter("targets node;rules=DiskFullSoon,MemoryLow"),
+            "DiskFullSoon InstanceDown MemoryLow ShopDown Watchdog");
+        QCOMPARE(rulesAfter("targets node;rules=MemoryLow"), "InstanceDown MemoryLow ShopDown Watchdog");
+        QCOMPARE(rulesAfter("probe +;name=site;prober=box.org:9115;addresses=https://example.org/"),
+            "InstanceDown MemoryLow ShopDown SiteDown Watchdog");
     }
 
     void readsContinueAsAlertmanagerDoes()

@@ -6,6 +6,7 @@
 #include "base/text.h"
 #include "cluster/design/design_links.h"
 #include "cluster/design/forms/form_definition.h"
+#include "cluster/design/forms/scrape_jobs.h"
 #include "cluster/design/link_settings.h"
 #include "cluster/design/stand_in_nodes.h"
 #include "cluster/nodes/kinds.h"
@@ -24,7 +25,8 @@ namespace halab::lab {
 
 namespace {
 
-constexpr std::array formDefinitions{&machineForm, &targetsForm, &receiverForm, &ruleForm, &serverForm};
+constexpr std::array formDefinitions{
+    &machineForm, &targetsForm, &receiverForm, &ruleForm, &serverForm, &probeForm, &inhibitionForm};
 constexpr std::size_t fieldBytesMax = 100'000;
 
 const FormDefinition& definitionOf(PartKind kind)
@@ -208,7 +210,9 @@ Result<std::string> writeForm(
         return fail(ErrorKind::InvalidInput, field->label + ": " + field->problem);
     const FormDefinition& definition = definitionOf(part.kind);
     FormChange change{.name = part.name, .before = {}, .after = form.values()};
-    std::string name = part.kind == PartKind::Server ? part.name : change.after.at(nameField);
+    std::string name = part.kind == PartKind::Server ? part.name : formValue(change.after, nameField);
+    if (definition.nameOf)
+        name = definition.nameOf(change.after);
     if (part.kind == PartKind::Machine) {
         change.before = readStoredValues(design, part, {});
         HALAB_TRY(definition.write(design, nullptr, change));
@@ -260,6 +264,29 @@ std::vector<std::string> listDesignParts(const ClusterDesign& design, PartKind k
     return out;
 }
 
+std::vector<std::pair<DesignPart, std::string>> listNodesOfParts(const std::vector<NodeSpec>& nodes)
+{
+    const NodeNameResolver names(nodes);
+    std::vector<std::pair<DesignPart, std::string>> out;
+    for (const NodeSpec& server : nodes) {
+        const auto add = [&](const std::string& address, const DesignPart& part) {
+            for (const std::string& node : names.resolve(server, address))
+                if (!std::ranges::contains(out, std::pair(part, node)))
+                    out.emplace_back(part, node);
+        };
+        if (server.kind == NodeKind::Alertmanager)
+            for (const auto& service : notificationEndpointsOf(server, mainConfigPathOf(server)))
+                for (const std::string& receiver : service.receivers)
+                    add(service.endpoint.toString(), {.kind = PartKind::Receiver, .name = receiver});
+        if (server.kind == NodeKind::Prometheus)
+            for (const deploy::ScrapeJob& job : readJobsOf(server))
+                for (const std::string& address : job.scrapedAddresses())
+                    add(address,
+                        {.kind = isProbeJob(job) ? PartKind::Probe : PartKind::Targets, .name = job.name.value});
+    }
+    return out;
+}
+
 std::vector<DesignPart> findPartsOfNode(const std::vector<NodeSpec>& nodes, const std::string& node)
 {
     const auto spec = std::ranges::find(nodes, node, &NodeSpec::name);
@@ -267,23 +294,10 @@ std::vector<DesignPart> findPartsOfNode(const std::vector<NodeSpec>& nodes, cons
         return {};
     if (spec->kind == NodeKind::Prometheus || spec->kind == NodeKind::Alertmanager)
         return {{.kind = PartKind::Server, .name = node}};
-    const NodeNameResolver names(nodes);
     std::vector<DesignPart> out;
-    const auto add = [&](const NodeSpec& server, const std::string& address, const DesignPart& part) {
-        if (!std::ranges::contains(out, part) && std::ranges::contains(names.resolve(server, address), node))
+    for (const auto& [part, name] : listNodesOfParts(nodes))
+        if (name == node && spec->kind == (part.kind == PartKind::Receiver ? NodeKind::Receiver : NodeKind::Target))
             out.push_back(part);
-    };
-    for (const NodeSpec& server : nodes) {
-        if (server.kind == NodeKind::Alertmanager && spec->kind == NodeKind::Receiver)
-            for (const auto& service : notificationEndpointsOf(server, mainConfigPathOf(server)))
-                for (const std::string& receiver : service.receivers)
-                    add(server, service.endpoint.toString(), {.kind = PartKind::Receiver, .name = receiver});
-        if (server.kind != NodeKind::Prometheus || spec->kind != NodeKind::Target)
-            continue;
-        for (const deploy::ScrapeJob& job : readJobsOf(server))
-            for (const std::string& address : job.scrapedAddresses())
-                add(server, address, {.kind = PartKind::Targets, .name = job.name.value});
-    }
     return out;
 }
 

@@ -10,13 +10,15 @@
 #include <map>
 #include <optional>
 #include <string>
+#include <utility>
 #include <vector>
 
 namespace halab::lab {
 
-enum class PartKind { Machine, Targets, Receiver, Rule, Server };
+/// Drafts store these numbers, so the order must not change.
+enum class PartKind { Machine, Targets, Receiver, Rule, Server, Probe, Inhibition };
 
-/// A machine, a scrape job, a receiver of alertmanager.yml, an alerting rule or a server.
+/// A machine, a scrape job, a receiver of alertmanager.yml, an alerting rule, a server, a probe or an inhibition.
 struct DesignPart {
     PartKind kind = PartKind::Machine;
     std::string name = {}; ///< Empty for a part that is yet to be added.
@@ -31,7 +33,8 @@ inline constexpr char nameField[] = "name"; ///< The key of the field that renam
 
 /// All texts are translated.
 struct FormField {
-    enum class Input { Line, Lines, Choice };
+    /// The value of `Ticks` lists the ticked choices in alphabetical order, between commas.
+    enum class Input { Line, Lines, Choice, Ticks };
     struct Choice {
         std::string value, label;
 
@@ -66,11 +69,14 @@ DesignForm readForm(const ClusterDesign& design, const DesignPart& part, const F
 Result<std::string> writeForm(
     ClusterDesign& design, const DesignPart& part, const FormValues& values, const std::string& onlyNode);
 
-/// Removes a job, a receiver with its routes, or a rule.
+/// Removes a job, a receiver with its routes, a rule or an inhibition.
 Status removeDesignPart(ClusterDesign& design, const DesignPart& part, const std::string& onlyNode);
 
 /// Returns the names of all parts of this kind.
 std::vector<std::string> listDesignParts(const ClusterDesign& design, PartKind kind);
+
+/// Returns each job and receiver with each node that it leads to. `nodes` includes the stand-ins.
+std::vector<std::pair<DesignPart, std::string>> listNodesOfParts(const std::vector<NodeSpec>& nodes);
 
 /// Returns the parts that the card of `node` shows: the server, or the jobs or receivers that lead to it. `nodes`
 /// includes the stand-ins.

@@ -43,9 +43,11 @@ struct FormDefinition {
     Status (*write)(ClusterDesign& design, NodeSpec* server, const FormChange& change);
     /// nullptr for machines and servers, which DesignEdit::remove removes.
     Status (*remove)(ClusterDesign& design, NodeSpec& server, const std::string& name);
+    /// Returns the name of a part with these values. nullptr if `nameField` has it.
+    std::string (*nameOf)(const FormValues& values) = nullptr;
 };
 
-extern const FormDefinition machineForm, targetsForm, receiverForm, ruleForm, serverForm;
+extern const FormDefinition machineForm, targetsForm, receiverForm, ruleForm, serverForm, probeForm, inhibitionForm;
 
 /// Returns the value of a field, or an empty string.
 std::string formValue(const FormValues& values, const std::string& key);

@@ -5,12 +5,13 @@
 #include "base/yaml_access.h"
 #include "cluster/design/forms/alerting_rules.h"
 #include "cluster/design/forms/form_definition.h"
-#include "cluster/design/forms/host_rules.h"
 #include "cluster/design/forms/label_fields.h"
+#include "cluster/design/forms/rule_choice.h"
 #include "cluster/design/forms/yaml_settings.h"
 #include "cluster/design/link_settings.h"
 #include "cluster/nodes/release.h"
 #include "promql/engine.h"
+#include "settings/exporters.h"
 #include "settings/severities.h"
 
 #include <algorithm>
@@ -28,13 +29,9 @@ std::vector<std::string> listRuleNames(const NodeSpec& server)
 
 FormValues defaultsOfNewRule(const FormContext& context)
 {
-    for (const HostRule& rule : hostRules)
+    for (const ReadyMadeRule& rule : readyMadeRules)
         if (context.preset == rule.name)
-            return {{nameField, rule.name}, {"expression", rule.expression}, {"for", rule.holdDuration},
-                {"severity",
-                    rule.isUrgent ? findUrgentSeverity(context.design).value_or(deploy::defaultUrgentSeverity)
-                                  : "warning"},
-                {"summary", rule.summary}};
+            return valuesOfReadyMadeRule(context.design, rule);
     return {{nameField, ""}, {"expression", ""}, {"for", "5m"}, {"severity", "warning"}, {"summary", ""}};
 }
 
@@ -109,10 +106,13 @@ std::vector<FormField> listRuleFields(const FormContext& context, const FormValu
     FormField preset{.key = presetField,
         .label = I18n::tr("Or start from a ready-made rule"),
         .input = FormField::Input::Choice,
-        .choices = {{"", I18n::tr("none")}},
-        .hint = context.preset.empty() ? "" : I18n::tr("It needs targets that run node_exporter.")};
-    for (const HostRule& rule : hostRules)
+        .choices = {{"", I18n::tr("none")}}};
+    for (const ReadyMadeRule& rule : readyMadeRules) {
         preset.choices.push_back({rule.name, I18n::tr(rule.label)});
+        if (context.preset == rule.name)
+            preset.hint =
+                formatText(I18n::tr("It needs targets that run %1."), {deploy::findExporter(rule.exporter)->program});
+    }
     out.insert(out.begin() + 1, std::move(preset));
     return out;
 }

@@ -60,7 +60,8 @@ Status setYamlText(edit::YamlEditor& file, const edit::YamlPath& map, const std:
 {
     if (value.empty())
         return removeYamlKey(file, map, key);
-    if (file.at(map / key) != nullptr && file.replace(map / key, value, {}))
+    if (!value.contains('\n') && file.at(map / key) != nullptr &&
+        file.replace(map / key, value, {})) // keeps its quotes
         return {};
     return setYamlSource(file, map, key, yaml::quoteInFlow(value));
 }
