@@ -236,8 +236,9 @@ private Q_SLOTS:
     {
         liveVerdict().setAutomatic(true);
         open(clusterFromCounts({.machines = 2}));
-        editing().request(lab::makeLinkEdit(
-            lab::DesignEdit::unlink, {.from = "prometheus-1", .to = "alertmanager-2", .layer = LinkLayer::Alert}));
+        for (const char* server : {"prometheus-2", "prometheus-1"})
+            editing().request(lab::makeLinkEdit(
+                lab::DesignEdit::unlink, {.from = server, .to = "alertmanager-2", .layer = LinkLayer::Alert}));
         QVERIFY(showsLink("prometheus-1", "alertmanager-2", LinkLayer::Alert, false));
         QVERIFY(reachesVerdict());
         m_lab->pictures("drawing-verdict");
@@ -245,8 +246,6 @@ private Q_SLOTS:
         QCOMPARE(m_student->find<WrapLabel>("verdictSentence")->text(), sentence);
         QCOMPARE(m_student->find<ElidedLabel>("verdict")->text(), sentence);
         const auto cards = liveVerdict().view().cards();
-        for (const auto& card : cards)
-            qInfo() << card.title << card.cause;
         QCOMPARE(cards.size(), 1);
         QVERIFY2(cards.front().cause.contains("sends no alerts to alertmanager-2"), qPrintable(cards.front().cause));
         QVERIFY(

@@ -194,6 +194,16 @@ private Q_SLOTS:
         QVERIFY(save() && readJobs().contains("mine") && readJobs().at("shop").size() == 3);
     }
 
+    void readmeNamesWhatAProbeAndZonesNeed()
+    {
+        m_target = "kubernetes";
+        for (const char* edit : {"probe +;name=site;prober=box.example.org:9115;addresses=https://example.org/",
+                 "machine mon1.example.org;zone=east", "machine mon2.example.org;zone=west"})
+            QVERIFY(applyDesignEdit(m_design, test::parseFormEdit(edit)));
+        QVERIFY(save() && allFilesContain("README.md", "`box.example.org:9115`"));
+        QVERIFY(allFilesContain("README.md", "topology.kubernetes.io/zone"));
+    }
+
     void documentsDescribeTheMergedFiles()
     {
         QVERIFY(save());

@@ -430,7 +430,8 @@ private Q_SLOTS:
     {
         TopologyView view;
         showCluster(view, test::makeClusterSnapshot(large_picture::largestCluster), {704, 300});
-        QTest::keyClick(&view, Qt::Key_Plus); // unfolds the replicas
+        for (int i = 0; i < 3; ++i) // This unfolds the replicas.
+            QTest::keyClick(&view, Qt::Key_Plus);
         const auto isInView = [&](const char* node) { return QRectF(view.rect()).contains(view.cardRect(node)); };
         QVERIFY(!isInView("alertmanager-1"));
         view.setSelectedNode("alertmanager-1");

@@ -265,6 +265,12 @@ void ClusterPanel::showCheckedFiles(const std::shared_ptr<OwnFiles>& files)
 
 void ClusterPanel::addSection(QWidget* section) { m_column->insertWidget(0, section); }
 
+void ClusterPanel::addFixedSection(QWidget* section)
+{
+    auto* column = qobject_cast<QVBoxLayout*>(layout());
+    column->insertWidget(column->indexOf(m_scroll) + 1, section);
+}
+
 void ClusterPanel::setExplainedRules(std::set<std::string> rules)
 {
     if (std::exchange(m_explainedRules, std::move(rules)) != m_explainedRules)

@@ -39,7 +39,7 @@ FormRow::FormRow(const lab::FormField& field, QWidget* parent)
         (new QVBoxLayout(m_input))->setContentsMargins(0, 0, 0, 0);
         m_input->layout()->setSpacing(2);
     } else if (field.input == Lines) {
-        const int heightEm = field.key.ends_with(".new") ? 2 : 5; // the optional further group of targets
+        const int heightEm = field.key.ends_with(".new") ? 3 : 5; // the optional further group of targets
         auto* lines = new QPlainTextEdit(this);
         lines->setProperty("kind", QStringLiteral("field"));
         lines->setTabChangesFocus(true);

@@ -1,6 +1,7 @@
 #include "gui/shell/clusters/alert_following.h"
 
 #include "gui/kit/widgets/text/display_text.h"
+#include "gui/kit/widgets/widget_factories.h"
 #include "gui/operate/editor/topology_editor.h"
 #include "gui/operate/export/pair_list.h"
 #include "gui/session/lab_controller.h"
@@ -34,7 +35,7 @@ AlertFollowing::AlertFollowing(LabController& controller, RunPanes& panes, Clust
     , m_list(new PairList(tr("Who gets what"), m_section))
     , m_bar(new WayBar(panes.canvas()->parentWidget()))
 {
-    constexpr int visibleRowsMax = 14;
+    constexpr int visibleRowsMax = 8;
     auto* heading = new QLabel(tr("Who gets what"), m_section);
     heading->setProperty("role", "section");
     m_list->setObjectName(QStringLiteral("alertList"));
@@ -42,8 +43,10 @@ AlertFollowing::AlertFollowing(LabController& controller, RunPanes& panes, Clust
     m_list->setFrameShape(QFrame::NoFrame);
     m_list->setOptional(visibleRowsMax);
     auto* column = new QVBoxLayout(m_section);
-    column->setContentsMargins(0, 8, 0, 0);
+    heading->setContentsMargins(12, 4, 0, 0);
+    column->setContentsMargins(0, 0, 0, 0);
     column->setSpacing(2);
+    column->addWidget(makeHairline(m_section));
     column->addWidget(heading);
     column->addWidget(m_list);
 

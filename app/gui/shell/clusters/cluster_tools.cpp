@@ -2,6 +2,7 @@
 
 #include "cluster/design/workshop.h"
 #include "common/labs/cluster_folder.h"
+#include "common/output/export_folder.h"
 #include "gui/inspector/configuration/configuration_page.h"
 #include "gui/inspector/panel/inspector_panel.h"
 #include "gui/kit/widgets/tab_strip.h"
@@ -98,11 +99,14 @@ void ClusterTools::connectBars()
     connect(m_editing, &ClusterEditing::stateChanged, this, [this] {
         m_commandBar->setHistory(m_editing->undoText(), m_editing->redoText());
         m_panel->setRunsFaster(m_editing->state().runsFaster);
+        if (m_editing->state().undoCount == 0 && !findExportOfDesign(savedFolder().toStdString()).empty())
+            Q_EMIT statusMessage(
+                tr("This is the design of an export. Your edits in the export's files are kept, but not shown here."));
     });
     connect(m_following->bar(), &WayBar::verdictRequested, m_sidePanel, &SidePanel::showOverview);
     connect(m_following, &AlertFollowing::partRequested, m_sidePanel, &SidePanel::showPart);
     connect(m_editing, &ClusterEditing::waysChanged, this, [this] { m_firePanel->setWays(m_editing->ways()); });
-    m_panel->addSection(m_following->listSection());
+    m_panel->addFixedSection(m_following->listSection());
 }
 
 bool ClusterTools::hasUnappliedEdits() const

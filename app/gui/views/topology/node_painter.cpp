@@ -219,7 +219,7 @@ void NodePainter::paintCard(QPainter& painter, const lab::NodeView& view) const
                 : roleHeight + (hasPill || (isFull && view.alerts) ? gap + pillHeight : 0));
     const QRectF inside = box.adjusted(m_cardStyle.padding(), 0, -m_cardStyle.padding(), 0);
     const QRectF line(inside.left(), box.center().y() - contentHeight / 2, inside.width(), nameMetrics.height());
-    paintNameLine(painter, line, gap, view);
+    paintNameLine(painter, line, view);
     if (hasRole) {
         const QRectF role(inside.left(), line.bottom() + 2, inside.width(), roleMetrics.height());
         const auto fitted = fittedRole(view, m_cardStyle.roleFont(), role.width());
@@ -254,10 +254,11 @@ void NodePainter::paintPhone(QPainter& painter, const lab::NodeView& view) const
     paintChip(painter, view);
 }
 
-void NodePainter::paintNameLine(QPainter& painter, QRectF line, qreal gap, const lab::NodeView& view) const
+void NodePainter::paintNameLine(QPainter& painter, QRectF line, const lab::NodeView& view) const
 {
     const auto& colors = Theme::instance().colors();
     const qreal nameWidth = cachedTextWidth(m_cardStyle.nameFont(), sanitizeLine(view.shownName()));
+    const qreal gap = m_cardStyle.em() * 0.45;
     if (m_cardStyle.showsIcon && nameWidth + gap + line.height() <= line.width()) {
         const QRectF iconBox(line.left(), line.top(), line.height(), line.height());
         drawNodeShape(painter, iconBox, view.kind, view.state, iconLabelOf(view), settlingProgress(view));

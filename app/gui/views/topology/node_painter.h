@@ -45,7 +45,7 @@ private:
     void paintChip(QPainter& painter, const lab::NodeView& view) const;
     void paintIconCard(QPainter& painter, const lab::NodeView& view) const;
     void paintPill(QPainter& painter, const QRectF& box, const lab::NodeView& view) const;
-    void paintNameLine(QPainter& painter, QRectF line, qreal gap, const lab::NodeView& view) const;
+    void paintNameLine(QPainter& painter, QRectF line, const lab::NodeView& view) const;
 
     const TopologyView& m_topology;
     const lab::picture::DiagramScene& m_scene = m_topology.scene();

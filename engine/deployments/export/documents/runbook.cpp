@@ -138,11 +138,10 @@ void completeRunbook(const ExportTarget& target, const ExportPlan& plan, Runbook
     for (const PlannedServer& member : plan.prometheus.members)
         if (member.server != nullptr && member.server->prometheus)
             for (const deploy::ScrapeJob& job : member.server->prometheus->jobs)
-                if (job.exporterAddress && job.metricsPath == "/probe")
+                if (job.exporterAddress)
                     addNoteOnce(runbook.prerequisites,
-                        "blackbox_exporter at " + markdownCode(*job.exporterAddress) +
-                            ", with the module that the job " + markdownCode(job.name.value) +
-                            " names. The export does not install it.");
+                        "The exporter at " + markdownCode(*job.exporterAddress) + ", with the module that the job " +
+                            markdownCode(job.name.value) + " asks for. The export does not install it.");
     if ((!plan.prometheus.empty() && !plan.prometheus.web.hasTls) ||
         (!plan.alertmanager.empty() && !plan.alertmanager.web.hasTls))
         runbook.advice.insert(0,

@@ -130,7 +130,7 @@ void planJobCard(const std::string& name, JobCard job, const std::vector<const N
         job.title = members.size() == 1
             ? card.name
             : std::to_string(members.size()) + " × " + std::string(kindOf(card.kind).displayName);
-    else if (job.dots.size() > 1 && !name.empty())
+    else if ((job.dots.size() > 1 || !card.standsInFor.empty()) && !name.empty())
         job.title = formatText(I18n::tr("job %1"), {name});
     else
         job.title = members.size() == 1 ? card.name : I18n::tr("targets");

@@ -90,7 +90,7 @@ std::vector<FormField> listInhibitionFields(const FormContext& context, const Fo
             {.key = presetField,
                 .label = I18n::tr("Inhibition"),
                 .input = FormField::Input::Choice,
-                .choices = {{"", I18n::tr("A critical alert mutes the warnings of its instance")},
+                .choices = {{"", I18n::tr("Critical mutes its instance's warnings")},
                     {customPreset, I18n::tr("Another one")}}});
     return out;
 }

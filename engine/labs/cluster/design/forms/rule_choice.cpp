@@ -32,7 +32,8 @@ std::optional<FormField> makeRuleChoiceField(std::string_view exporter)
         .hint = I18n::tr("A rule applies to all jobs with this exporter.")};
     for (const ReadyMadeRule& rule : readyMadeRules)
         if (rule.exporter == exporter)
-            out.choices.push_back({rule.name, I18n::tr(rule.label)});
+            out.choices.push_back({rule.name,
+                rule.isUrgent ? formatText(I18n::tr("%1 (urgent)"), {I18n::tr(rule.label)}) : I18n::tr(rule.label)});
     return out.choices.empty() ? std::nullopt : std::optional(std::move(out));
 }
 
