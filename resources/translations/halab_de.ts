@@ -13278,10 +13278,6 @@ hochverfügbar</translation>
         <translation>Alertmanager bekommt einen neuen Pod und hat kein Volume, also verliert er seine Silences.</translation>
     </message>
     <message>
-        <source>%1 defines the %2 %3 too, and no script shows which of the two is in use. Remove one, or name only the files in use.</source>
-        <translation>Auch %1 definiert %2 %3, und kein Skript zeigt, welche der beiden Definitionen in Gebrauch ist. Entferne eine, oder nenne nur die verwendeten Dateien.</translation>
-    </message>
-    <message>
         <source>Delete what the pair had added. A remaining budget would block each drain.</source>
         <translation>Lösche, was das Paar hinzugefügt hatte. Ein übrig gebliebenes PodDisruptionBudget würde jedes Leeren eines Knotens blockieren.</translation>
     </message>
@@ -13380,10 +13376,6 @@ hochverfügbar</translation>
     <message>
         <source>The second Alertmanager must wait less than group_interval, or it pages again.</source>
         <translation>Der zweite Alertmanager muss kürzer als group_interval warten, sonst benachrichtigt er noch einmal.</translation>
-    </message>
-    <message>
-        <source>The peer timeout is %1, because a group_interval is only %2.</source>
-        <translation>Das Peer-Timeout ist %1, weil ein group_interval nur %2 beträgt.</translation>
     </message>
     <message>
         <source>With a group_interval of %1, a healthy pair pages twice. Set it to 1m, and try again.</source>
@@ -14550,10 +14542,6 @@ hochverfügbar</translation>
         <translation>Der Entwurf hat diese Unterdrückung schon.</translation>
     </message>
     <message>
-        <source>A critical alert mutes the warnings of its instance</source>
-        <translation>Ein kritischer Alarm unterdrückt die Warnungen seiner Instanz</translation>
-    </message>
-    <message>
         <source>Another one</source>
         <translation>Eine andere</translation>
     </message>
@@ -14688,6 +14676,58 @@ hochverfügbar</translation>
     <message>
         <source>Write each address as host:port. To check whether a URL answers, add a probe instead.</source>
         <translation>Schreiben Sie jede Adresse als Host:Port. Um zu prüfen, ob eine URL antwortet, fügen Sie eine Probe hinzu.</translation>
+    </message>
+    <message>
+        <source>This command makes the %1 %2, and %3 defines it too. Remove the one that you do not use.</source>
+        <translation>Dieser Befehl erzeugt %1 %2, und %3 definiert das Objekt ebenfalls. Entfernen Sie, was Sie nicht verwenden.</translation>
+    </message>
+    <message>
+        <source>The %1 %2 is immutable, so Kubernetes would refuse a change. Remove that key first.</source>
+        <translation>%1 %2 ist immutable, daher würde Kubernetes eine Änderung ablehnen. Entfernen Sie zuerst diesen Schlüssel.</translation>
+    </message>
+    <message>
+        <source>%1 defines the %2 %3 too, and no script shows which of the two is in use. Move the other one out of this folder.</source>
+        <translation>%1 definiert %2 %3 ebenfalls, und kein Skript zeigt, welche Definition verwendet wird. Verschieben Sie die andere aus diesem Ordner.</translation>
+    </message>
+    <message>
+        <source>The copy of %1 would differ from it in “%2”.</source>
+        <translation>Die Kopie von %1 würde in „%2“ davon abweichen.</translation>
+    </message>
+    <message>
+        <source>%1 would write to the data folder of %2.</source>
+        <translation>%1 würde in den Datenordner von %2 schreiben.</translation>
+    </message>
+    <message>
+        <source>The second server would share the file of %1, or lack its folder. Comment that key out, make the pair, and then give each server a place for it.</source>
+        <translation>Der zweite Server würde die Datei von %1 mitbenutzen, oder ihm fehlte ihr Ordner. Kommentieren Sie den Schlüssel aus, erstellen Sie das Paar, und geben Sie dann jedem Server einen Ort dafür.</translation>
+    </message>
+    <message>
+        <source>The volumes of both %1 pods would be on the node %2, so the second pod would stay Pending. Add a PersistentVolume on another node, and make the pair again.</source>
+        <translation>Die Volumes beider %1-Pods lägen auf dem Node %2, daher bliebe der zweite Pod Pending. Fügen Sie ein PersistentVolume auf einem anderen Node hinzu, und erstellen Sie das Paar erneut.</translation>
+    </message>
+    <message>
+        <source>The rollout would install this file, but this value is a placeholder or does not load. Run halab pair on the filled-in files, and repeat the patch in their templates.</source>
+        <translation>Der Rollout würde diese Datei installieren, aber dieser Wert ist ein Platzhalter oder lässt sich nicht laden. Führen Sie halab pair auf den ausgefüllten Dateien aus, und wiederholen Sie den Patch in deren Vorlagen.</translation>
+    </message>
+    <message>
+        <source>If one of your other Prometheus servers is its replica, add --only=alertmanager.</source>
+        <translation>Wenn einer Ihrer anderen Prometheus-Server sein Replikat ist, fügen Sie --only=alertmanager hinzu.</translation>
+    </message>
+    <message>
+        <source>Remove the empty --cluster.listen-address, which switches gossip off.</source>
+        <translation>Entfernen Sie die leere --cluster.listen-address, die das Gossip abschaltet.</translation>
+    </message>
+    <message>
+        <source>The heartbeat stops, so its service will page. Pause or delete that check first.</source>
+        <translation>Der Heartbeat endet, daher wird sein Dienst alarmieren. Pausieren oder löschen Sie zuerst diese Prüfung.</translation>
+    </message>
+    <message>
+        <source>Critical mutes its instance&apos;s warnings</source>
+        <translation>Kritisch unterdrückt Warnungen der Instanz</translation>
+    </message>
+    <message>
+        <source>%1 (urgent)</source>
+        <translation>%1 (dringend)</translation>
     </message>
 </context>
 <context>
@@ -18252,6 +18292,10 @@ Klick blendet diese Zeitreihe aus. Strg+Klick zeigt nur diese.</translation>
     <message>
         <source>Settings</source>
         <translation>Einstellungen</translation>
+    </message>
+    <message>
+        <source>This is the design of an export. Your edits in the export&apos;s files are kept, but not shown here.</source>
+        <translation>Dies ist der Entwurf eines Exports. Ihre Änderungen in dessen Dateien bleiben erhalten, werden hier aber nicht gezeigt.</translation>
     </message>
 </context>
 <context>

@@ -1381,7 +1381,7 @@
     </message>
     <message>
         <source>Probe: %1</source>
-        <translation>Sonde : %1</translation>
+        <translation>Sonde&#xa0;: %1</translation>
     </message>
     <message>
         <source>New inhibition</source>
@@ -1389,12 +1389,12 @@
     </message>
     <message>
         <source>Inhibition: %1</source>
-        <translation>Inhibition : %1</translation>
+        <translation>Inhibition&#xa0;: %1</translation>
     </message>
     <message>
         <source>This also removes:
 %1</source>
-        <translation>Cela supprime aussi :
+        <translation>Cela supprime aussi&#xa0;:
 %1</translation>
     </message>
 </context>
@@ -13278,10 +13278,6 @@ en haute disponibilité</translation>
         <translation>Alertmanager reçoit un nouveau pod et n&apos;a pas de volume, il perd donc ses silences.</translation>
     </message>
     <message>
-        <source>%1 defines the %2 %3 too, and no script shows which of the two is in use. Remove one, or name only the files in use.</source>
-        <translation>%1 définit aussi l&apos;objet %2 %3, et aucun script ne montre lequel des deux est utilisé. Retirez-en un, ou n&apos;indiquez que les fichiers utilisés.</translation>
-    </message>
-    <message>
         <source>Delete what the pair had added. A remaining budget would block each drain.</source>
         <translation>Supprimez ce que la paire avait ajouté. Un PodDisruptionBudget restant bloquerait chaque drainage.</translation>
     </message>
@@ -13380,10 +13376,6 @@ en haute disponibilité</translation>
     <message>
         <source>The second Alertmanager must wait less than group_interval, or it pages again.</source>
         <translation>Le second Alertmanager doit attendre moins que group_interval, sinon il notifie à nouveau.</translation>
-    </message>
-    <message>
-        <source>The peer timeout is %1, because a group_interval is only %2.</source>
-        <translation>Le délai entre pairs est de %1, car un group_interval n&apos;est que de %2.</translation>
     </message>
     <message>
         <source>With a group_interval of %1, a healthy pair pages twice. Set it to 1m, and try again.</source>
@@ -14438,19 +14430,19 @@ en haute disponibilité</translation>
     </message>
     <message>
         <source>Nothing was written, because your edits conflict with the new export:</source>
-        <translation>Rien n’a été écrit, car vos modifications sont en conflit avec le nouvel export :</translation>
+        <translation>Rien n’a été écrit, car vos modifications sont en conflit avec le nouvel export&#xa0;:</translation>
     </message>
     <message>
         <source>Kept your edits in these files:</source>
-        <translation>Vos modifications sont conservées dans ces fichiers :</translation>
+        <translation>Vos modifications sont conservées dans ces fichiers&#xa0;:</translation>
     </message>
     <message>
         <source>your edit:</source>
-        <translation>votre modification :</translation>
+        <translation>votre modification&#xa0;:</translation>
     </message>
     <message>
         <source>the new export:</source>
-        <translation>le nouvel export :</translation>
+        <translation>le nouvel export&#xa0;:</translation>
     </message>
     <message numerus="yes">
         <source>%n more conflict|%n more conflicts</source>
@@ -14492,7 +14484,7 @@ en haute disponibilité</translation>
     </message>
     <message>
         <source>It is never sent: no target has its metric, or relabelling drops it.</source>
-        <translation>Elle n’est jamais envoyée : aucune cible n’a sa métrique, ou le réétiquetage l’écarte.</translation>
+        <translation>Elle n’est jamais envoyée&#xa0;: aucune cible n’a sa métrique, ou le réétiquetage l’écarte.</translation>
     </message>
     <message>
         <source>It reaches nobody, because its route has no receiver that notifies.</source>
@@ -14550,10 +14542,6 @@ en haute disponibilité</translation>
         <translation>La conception a déjà cette inhibition.</translation>
     </message>
     <message>
-        <source>A critical alert mutes the warnings of its instance</source>
-        <translation>Une alerte critique inhibe les avertissements de son instance</translation>
-    </message>
-    <message>
         <source>Another one</source>
         <translation>Une autre</translation>
     </message>
@@ -14563,7 +14551,7 @@ en haute disponibilité</translation>
     </message>
     <message>
         <source>“%1” is not a URL. Start it with http:// or https://.</source>
-        <translation>« %1 » n’est pas une URL. Commencez par http:// ou https://.</translation>
+        <translation>«&#xa0;%1&#xa0;» n’est pas une URL. Commencez par http:// ou https://.</translation>
     </message>
     <message>
         <source>Address of blackbox_exporter</source>
@@ -14599,67 +14587,67 @@ en haute disponibilité</translation>
     </message>
     <message>
         <source>Windows: a volume has less than 10 % free</source>
-        <translation>Windows : un volume a moins de 10 % de libre</translation>
+        <translation>Windows&#xa0;: un volume a moins de 10 % de libre</translation>
     </message>
     <message>
         <source>Windows: processors over 90 % busy</source>
-        <translation>Windows : processeurs occupés à plus de 90 %</translation>
+        <translation>Windows&#xa0;: processeurs occupés à plus de 90 %</translation>
     </message>
     <message>
         <source>PostgreSQL: does not answer</source>
-        <translation>PostgreSQL : ne répond pas</translation>
+        <translation>PostgreSQL&#xa0;: ne répond pas</translation>
     </message>
     <message>
         <source>PostgreSQL: a replica is a minute behind</source>
-        <translation>PostgreSQL : un réplica a une minute de retard</translation>
+        <translation>PostgreSQL&#xa0;: un réplica a une minute de retard</translation>
     </message>
     <message>
         <source>PostgreSQL: repeated deadlocks</source>
-        <translation>PostgreSQL : interblocages répétés</translation>
+        <translation>PostgreSQL&#xa0;: interblocages répétés</translation>
     </message>
     <message>
         <source>MySQL: does not answer</source>
-        <translation>MySQL : ne répond pas</translation>
+        <translation>MySQL&#xa0;: ne répond pas</translation>
     </message>
     <message>
         <source>MySQL: over 80 % of the connections in use</source>
-        <translation>MySQL : plus de 80 % des connexions utilisées</translation>
+        <translation>MySQL&#xa0;: plus de 80 % des connexions utilisées</translation>
     </message>
     <message>
         <source>Redis: does not answer</source>
-        <translation>Redis : ne répond pas</translation>
+        <translation>Redis&#xa0;: ne répond pas</translation>
     </message>
     <message>
         <source>Redis: over 90 % of maxmemory in use</source>
-        <translation>Redis : plus de 90 % de maxmemory utilisé</translation>
+        <translation>Redis&#xa0;: plus de 90 % de maxmemory utilisé</translation>
     </message>
     <message>
         <source>nginx: does not answer</source>
-        <translation>nginx : ne répond pas</translation>
+        <translation>nginx&#xa0;: ne répond pas</translation>
     </message>
     <message>
         <source>nginx: drops connections</source>
-        <translation>nginx : abandonne des connexions</translation>
+        <translation>nginx&#xa0;: abandonne des connexions</translation>
     </message>
     <message>
         <source>Probe: fails</source>
-        <translation>Sonde : échoue</translation>
+        <translation>Sonde&#xa0;: échoue</translation>
     </message>
     <message>
         <source>Probe: takes over 2 seconds</source>
-        <translation>Sonde : prend plus de 2 secondes</translation>
+        <translation>Sonde&#xa0;: prend plus de 2 secondes</translation>
     </message>
     <message>
         <source>Probe: the certificate ends within 14 days</source>
-        <translation>Sonde : le certificat expire sous 14 jours</translation>
+        <translation>Sonde&#xa0;: le certificat expire sous 14 jours</translation>
     </message>
     <message>
         <source>Container: killed for lack of memory</source>
-        <translation>Conteneur : tué par manque de mémoire</translation>
+        <translation>Conteneur&#xa0;: tué par manque de mémoire</translation>
     </message>
     <message>
         <source>Container: held back by its CPU limit</source>
-        <translation>Conteneur : freiné par sa limite de CPU</translation>
+        <translation>Conteneur&#xa0;: freiné par sa limite de CPU</translation>
     </message>
     <message>
         <source>Ready-made rules</source>
@@ -14688,6 +14676,58 @@ en haute disponibilité</translation>
     <message>
         <source>Write each address as host:port. To check whether a URL answers, add a probe instead.</source>
         <translation>Écrivez chaque adresse sous la forme hôte:port. Pour vérifier qu’une URL répond, ajoutez plutôt une sonde.</translation>
+    </message>
+    <message>
+        <source>This command makes the %1 %2, and %3 defines it too. Remove the one that you do not use.</source>
+        <translation>Cette commande crée l’objet %1 %2, que %3 définit aussi. Supprimez celui que vous n’utilisez pas.</translation>
+    </message>
+    <message>
+        <source>The %1 %2 is immutable, so Kubernetes would refuse a change. Remove that key first.</source>
+        <translation>L’objet %1 %2 est immutable, donc Kubernetes refuserait une modification. Supprimez d’abord cette clé.</translation>
+    </message>
+    <message>
+        <source>%1 defines the %2 %3 too, and no script shows which of the two is in use. Move the other one out of this folder.</source>
+        <translation>%1 définit aussi l’objet %2 %3, et aucun script n’indique lequel est utilisé. Sortez l’autre de ce dossier.</translation>
+    </message>
+    <message>
+        <source>The copy of %1 would differ from it in “%2”.</source>
+        <translation>La copie de %1 en différerait par « %2 ».</translation>
+    </message>
+    <message>
+        <source>%1 would write to the data folder of %2.</source>
+        <translation>%1 écrirait dans le dossier de données de %2.</translation>
+    </message>
+    <message>
+        <source>The second server would share the file of %1, or lack its folder. Comment that key out, make the pair, and then give each server a place for it.</source>
+        <translation>Le second serveur partagerait le fichier de %1, ou n’aurait pas son dossier. Commentez cette clé, créez la paire, puis donnez à chaque serveur un emplacement pour ce fichier.</translation>
+    </message>
+    <message>
+        <source>The volumes of both %1 pods would be on the node %2, so the second pod would stay Pending. Add a PersistentVolume on another node, and make the pair again.</source>
+        <translation>Les volumes des deux pods %1 seraient sur le nœud %2, donc le second pod resterait Pending. Ajoutez un PersistentVolume sur un autre nœud, et recréez la paire.</translation>
+    </message>
+    <message>
+        <source>The rollout would install this file, but this value is a placeholder or does not load. Run halab pair on the filled-in files, and repeat the patch in their templates.</source>
+        <translation>Le déploiement installerait ce fichier, mais cette valeur est un espace réservé ou ne se charge pas. Lancez halab pair sur les fichiers remplis, et reportez le patch dans leurs modèles.</translation>
+    </message>
+    <message>
+        <source>If one of your other Prometheus servers is its replica, add --only=alertmanager.</source>
+        <translation>Si l’un de vos autres serveurs Prometheus est son réplica, ajoutez --only=alertmanager.</translation>
+    </message>
+    <message>
+        <source>Remove the empty --cluster.listen-address, which switches gossip off.</source>
+        <translation>Supprimez la --cluster.listen-address vide, qui désactive le gossip.</translation>
+    </message>
+    <message>
+        <source>The heartbeat stops, so its service will page. Pause or delete that check first.</source>
+        <translation>Le heartbeat s’arrête, donc son service vous alertera. Suspendez ou supprimez d’abord cette vérification.</translation>
+    </message>
+    <message>
+        <source>Critical mutes its instance&apos;s warnings</source>
+        <translation>Critique inhibe les avertissements de l’instance</translation>
+    </message>
+    <message>
+        <source>%1 (urgent)</source>
+        <translation>%1 (urgent)</translation>
     </message>
 </context>
 <context>
@@ -18252,6 +18292,10 @@ Un clic masque cette série. Ctrl+clic affiche seulement celle-ci.</translation>
     <message>
         <source>Settings</source>
         <translation>Réglages</translation>
+    </message>
+    <message>
+        <source>This is the design of an export. Your edits in the export&apos;s files are kept, but not shown here.</source>
+        <translation>Ceci est la conception d’un export. Vos modifications dans ses fichiers sont conservées, mais ne sont pas affichées ici.</translation>
     </message>
 </context>
 <context>
@@ -25603,7 +25647,7 @@ Cliquez pour couper, rétablir ou ralentir le lien</translation>
     </message>
     <message>
         <source>Select an alert under “Who gets what”, or a receiver, to see its way.</source>
-        <translation>Sélectionnez une alerte sous « Qui reçoit quoi », ou un destinataire, pour voir son chemin.</translation>
+        <translation>Sélectionnez une alerte sous «&#xa0;Qui reçoit quoi&#xa0;», ou un destinataire, pour voir son chemin.</translation>
     </message>
     <message>
         <source>End it</source>

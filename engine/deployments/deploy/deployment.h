@@ -133,6 +133,7 @@ struct DeployedServer {
     /// or if an image, a wrapper or a template may add more.
     bool areFlagsKnown = true;
     bool receivesFlagsDirectly = true; ///< false if `flags` go to a wrapper, which may not pass them on unchanged
+    bool isMainProcess = false; ///< True if the server is known to be the main process of its container or unit.
     std::map<std::string, SourceValue> environment;
     bool isEnvironmentKnown = true;
     std::vector<ServerFile> files;

@@ -7,6 +7,7 @@
 #include "base/yaml.h"
 
 #include <cstddef>
+#include <map>
 #include <memory>
 #include <string>
 
@@ -41,6 +42,8 @@ struct KubernetesWorkload {
 
     VolumeSupply volumeSupply = VolumeSupply::Sufficient;
     std::string podWithoutVolume = {};
+    /// The node to which its local volume ties a pod, by the name of the pod's server.
+    std::map<std::string, std::string> volumeNodeByPod = {};
     SourceLocation claimLocation = {}; ///< The setting that chooses the volumes of the pods.
 };
 

@@ -70,7 +70,8 @@ Status connectAlertsOf(PairPlatform& platform, const YamlPlace& configuration, c
         }
         std::erase_if(missing, [&](const PairMember& member) { return !isKnown && !member.isNew; });
         if (entry.scheme == "https" && !missing.empty())
-            return refuse(I18n::tr("%1 uses TLS. Its certificate may not fit the new address."), {"Alertmanager"});
+            return refuseAt(draft.locateInOriginal(neighbour ? neighbour->second : SourceLocation()),
+                I18n::tr("%1 uses TLS. Its certificate may not fit the new address."), {"Alertmanager"});
     }
     for (const PairMember& member : missing) {
         const auto address = findWebAddress(platform, member);

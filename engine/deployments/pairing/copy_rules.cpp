@@ -44,7 +44,7 @@ Status CopyTable::checkKey(
         return refuseAt(where,
             I18n::tr("HA Lab does not know “%2”, so it cannot tell that a copy of %1 is safe. Comment that key out, "
                      "make the pair, and then add it to each server that needs it."),
-            {server, name});
+            {server, joinKeyPath(parent, name)});
     return rule == CopyRule::Refuse ? refuseToCopy(server, name, where) : Status();
 }
 

@@ -200,6 +200,14 @@ int PairDraft::currentLine(const SourceLocation& location) const
                                        : edit::followLine(read->second, text(location.file), location.line);
 }
 
+SourceLocation PairDraft::locateInOriginal(const SourceLocation& location) const
+{
+    const auto original = m_original.files.find(location.file), read = input().files.find(location.file);
+    const bool hasLine = location.line > 0 && original != m_original.files.end() && read != input().files.end();
+    return {
+        .file = location.file, .line = hasLine ? edit::followLine(read->second, original->second, location.line) : 0};
+}
+
 Result<YamlPlace> PairDraft::placeOf(const SourceLocation& location) const
 {
     const auto file = input().files.find(location.file);

@@ -78,6 +78,8 @@ public:
     void restore(Checkpoint checkpoint);
     /// Returns the line to which the edits since the last reading have moved `location`.
     int currentLine(const SourceLocation& location) const;
+    /// Returns the line of the user's file that has become `location` in input(), for a message.
+    SourceLocation locateInOriginal(const SourceLocation& location) const;
 
     Result<YamlPlace> placeOf(const SourceLocation& location) const;
     /// Returns the place of the document's root, which must have `key`. Fails if a chart or an operator generates it.

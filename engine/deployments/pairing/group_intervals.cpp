@@ -13,11 +13,9 @@ namespace halab::pairing {
 
 namespace {
 
-constexpr char peerTimeoutFlag[] = "cluster.peer-timeout";
-
 std::optional<Duration> peerTimeoutOf(const PairMember& member)
 {
-    return lint::durationOfFlag(*member.server, peerTimeoutFlag, alertmanager::defaultPeerTimeout);
+    return lint::durationOfFlag(*member.server, "cluster.peer-timeout", alertmanager::defaultPeerTimeout);
 }
 
 /// Returns the routes whose group_interval is too short. A heartbeat may come twice, so its routes do not count.
@@ -40,59 +38,6 @@ std::vector<deploy::DeployedRoute> findHastyRoutes(const PairDraft& draft, const
         std::erase_if(out, [&](const deploy::DeployedRoute& route) { return heartbeats.routes.contains(route.path); });
     }
     return out;
-}
-
-/// Returns the places at which an operator resource or a chart's values may take the timeout.
-std::vector<YamlPlace> listTimeoutFields(const PairDraft& draft, const PairMember& member)
-{
-    const auto location = draft.placeOf(member->location);
-    if (!location)
-        return {};
-    std::vector<YamlPlace> out;
-    for (YamlPlace root = location->at({});; root = root / location->path[root.path.size()]) {
-        if (member->syntax == deploy::ServerSyntax::Operator) {
-            out.push_back(root / "spec" / "clusterPeerTimeout");
-        } else if (member->syntax == deploy::ServerSyntax::StackChart) {
-            out.push_back(root / "alertmanager" / "alertmanagerSpec" / "clusterPeerTimeout");
-        } else {
-            out.push_back(root / "extraArgs" / peerTimeoutFlag);
-            out.push_back(root / "alertmanager" / "extraArgs" / peerTimeoutFlag);
-        }
-        if (root.path == location->path)
-            return out;
-    }
-}
-
-Status setPeerTimeout(PairPlatform& platform, Duration timeout, const std::string& reason)
-{
-    PairDraft& draft = platform.draft();
-    const std::string value = formatDuration(timeout);
-    const auto findUnchanged = [&]() -> std::optional<PairMember> {
-        for (const PairMember& member : draft.members(ServerKind::Alertmanager))
-            if (peerTimeoutOf(member) != timeout)
-                return member;
-        return std::nullopt;
-    };
-    // Servers may share their flags, so the readers say after each change which one is left.
-    for (std::size_t left = draft.members(ServerKind::Alertmanager).size(); left > 0 && findUnchanged(); --left) {
-        const PairMember member = *findUnchanged();
-        if (!isManaged(member)) {
-            HALAB_TRY(changeFlags(platform, member, {{peerTimeoutFlag, value}}, reason));
-            draft.reread();
-            continue;
-        }
-        const auto before = draft.checkpoint();
-        for (const YamlPlace& field : listTimeoutFields(draft, member)) {
-            if (!draft.set(field, value, reason))
-                continue;
-            draft.reread();
-            if (!findUnchanged())
-                break;
-            draft.restore(before);
-        }
-    }
-    const auto unchanged = findUnchanged();
-    return unchanged ? refuseToChange((*unchanged)->location.file) : Status();
 }
 
 Status lengthenGroupIntervals(PairDraft& draft, const std::string& reason)
@@ -127,9 +72,8 @@ std::optional<deploy::DeployedRoute> findHastiestRoute(const PairDraft& draft)
 
 } // namespace
 
-Status fitPeerTimeout(PairPlatform& platform)
+Status fitGroupIntervals(PairDraft& draft)
 {
-    PairDraft& draft = platform.draft();
     const std::size_t size = draft.members(ServerKind::Alertmanager).size();
     const auto route = size > 1 ? findHastiestRoute(draft) : std::nullopt;
     if (!route)
@@ -137,15 +81,6 @@ Status fitPeerTimeout(PairPlatform& platform)
     const std::string reason =
                           I18n::tr("The second Alertmanager must wait less than group_interval, or it pages again."),
                       interval = formatDuration(route->groupInterval);
-    const auto before = draft.checkpoint();
-    if (const auto timeout = exports::shortenPeerTimeout(route->groupInterval, size)) {
-        if (setPeerTimeout(platform, *timeout, reason)) {
-            draft.note(I18n::tr("The peer timeout is %1, because a group_interval is only %2."),
-                {formatDuration(*timeout), interval});
-            return {};
-        }
-        draft.restore(before);
-    }
     if (lengthenGroupIntervals(draft, reason) && !findHastiestRoute(draft))
         return {};
     return refuseInput(route->groupIntervalLocation,

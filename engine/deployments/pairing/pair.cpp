@@ -10,6 +10,7 @@
 #include "lint/rule_table.h"
 #include "pairing/input_checks.h"
 #include "pairing/kubernetes/kubernetes_review.h"
+#include "pairing/proof.h"
 #include "pairing/review.h"
 #include "pairing/rollout/rollout.h"
 #include "pairing/rollout/saved_steps.h"
@@ -75,7 +76,7 @@ Status runSteps(
         {addsServers, [&] { return separateExternalUrls(platform); }},
         {connects, [&] { return platform.nameServers(); }},
         {connects, [&] { return connectGossip(platform); }},
-        {connects, [&] { return fitPeerTimeout(platform); }},
+        {connects, [&] { return fitGroupIntervals(draft); }},
         {connects, [&] { return platform.connectMachines(); }},
         {connects, [&] { return connectAlerts(platform); }},
         {sharesAddresses, [&] { return shareAddresses(platform); }},
@@ -136,7 +137,9 @@ Status buildPair(PairDraft& draft, const PairOptions& asked)
         HALAB_TRY(platform);
         HALAB_TRY(runSteps(**platform, singleKinds, findings));
         HALAB_TRY(reviewChanges(**platform, findings));
+        HALAB_TRY(proveNewServers(draft));
         HALAB_TRY(addRollout(**platform));
+        HALAB_TRY(proveInstalledFiles(draft, result.rollout));
     }
     for (const Error& error : draft.original().errors)
         draft.warn("%1", {error.toString()});

@@ -1,6 +1,7 @@
 #include "pairing/platform.h"
 
 #include "base/text.h"
+#include "deploy/image_user.h"
 #include "export/plan.h"
 #include "lint/sockets.h"
 
@@ -41,6 +42,11 @@ bool isManaged(const PairMember& member)
 {
     using enum deploy::ServerSyntax;
     return member->syntax != Other && member->syntax != Compose && member->syntax != Workload;
+}
+
+bool acceptsSignal(const PairMember& member)
+{
+    return member->isMainProcess && !deploy::isDistrolessImage(member->image);
 }
 
 bool losesDataInRestart(const PairMember& member)

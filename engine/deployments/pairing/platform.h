@@ -100,6 +100,8 @@ Result<std::unique_ptr<PairPlatform>> choosePlatform(PairDraft& draft);
 
 /// Returns true if a chart or the operator writes the server's flags and connects its replicas.
 bool isManaged(const PairMember& member);
+/// Returns true if a signal to the main process reloads the server, and if its container has `kill`.
+bool acceptsSignal(const PairMember& member);
 /// Returns true if a new container or pod would start without the data.
 bool losesDataInRestart(const PairMember& member);
 /// Returns the flags of the image's default command as list items, followed by `arguments`.

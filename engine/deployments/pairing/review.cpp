@@ -270,8 +270,16 @@ std::vector<std::string> listManualLines(const deploy::DeploymentInput& input, c
         }
         out.push_back(formatPlace(server.location) +
             formatText(I18n::tr("Start a second %1 like this one, with data of its own."), {lint::kindName(kind, 1)}));
-        if (kind != ServerKind::Alertmanager)
+        if (kind != ServerKind::Alertmanager) {
+            if (options.kinds.size() > 1 && input.deployment.serversOfKind(kind).size() > 1)
+                out.push_back(
+                    I18n::tr("If one of your other Prometheus servers is its replica, add --only=alertmanager."));
             continue;
+        }
+        if (const deploy::SourceValue* listener = server.flag("cluster.listen-address");
+            listener != nullptr && lint::isGossipOff(server))
+            out.push_back(formatPlace(listener->location) +
+                I18n::tr("Remove the empty --cluster.listen-address, which switches gossip off."));
         const auto addressesAt = [&](std::uint16_t port, const std::string& separator) {
             return joined(hosts, separator, [&](const std::string& host) { return formatAddress(host, port); });
         };

@@ -167,9 +167,9 @@ Status changeFlags(
         if (deploy::hasArgument(server, argument))
             continue;
         if (!member->areFlagsKnown)
-            return refuse(
+            return refuseAt(draft.locateInOriginal(draft.first(member->kind)->location),
                 I18n::tr("The files do not show all flags of %1. A script, a variable or its image may add some."),
-                {member->baseName()});
+                {lint::kindName(member->kind, 1)});
         const auto old = std::ranges::find(server.flags, change.name, &deploy::ServerFlag::name);
         if (change.isRepeatable || old == server.flags.end())
             added.push_back(argument);

@@ -31,10 +31,10 @@ Result<std::string> findWebAddress(const PairPlatform& platform, const PairMembe
 /// Applies the repairs of `halab check` for replicas that do not work together. Call it before a server is added.
 void repairConnections(PairDraft& draft);
 
-// peer_timeout.cpp
+// group_intervals.cpp
 
-/// Makes the last Alertmanager wait less than each group_interval.
-Status fitPeerTimeout(PairPlatform& platform);
+/// Makes each group_interval longer than the last Alertmanager waits.
+Status fitGroupIntervals(PairDraft& draft);
 
 // addresses.cpp
 

@@ -23,6 +23,7 @@ const std::vector<SingleInput> singleInputs{
     {"compose on two machines", "compose", {}, true},
     {"relabelled alerts", "compose",
         {{"alerting:\n", "alerting:\n  alert_relabel_configs: [{target_label: site, replacement: harbour}]\n"}}, true},
+    {"short group_interval", "compose", {{"group_interval: 20s", "group_interval: 10s"}}},
     {"debian", "debian", {}, true},
     {"units", "units", {}, true},
     {"deployments", "deployments"},

@@ -65,7 +65,7 @@ const std::vector<VerdictCase> verdictCases{
             {"  prometheus-b: {", "  prometheus-b: {environment: {REPLICA: b}, "}},
         PairVerdict::Patch, {"labeldrop", "Alerts lose the label replica"}},
     {"pair waits too long", "pair", {{"group_interval: 20s", "group_interval: 10s"}}, PairVerdict::Patch,
-        {"--cluster.peer-timeout=5s"}},
+        {"group_interval: 30s", "!peer-timeout"}},
     {"shared data", "pair", {{"'p2:/", "'p1:/"}}, PairVerdict::Refusal, {"compose.yaml:", "shared-data-folder"}},
     {"pair notifies twice", "pair",
         {{"      - url: http://pager.example.org:8080/\n",

@@ -266,6 +266,7 @@ DeployedServer makeServer(DeploymentInput& input, const DockerContainer& contain
     std::vector<SourceValue> command = container.entrypoint.value_or(std::vector<SourceValue>{});
     if (container.arguments)
         command.insert(command.end(), container.arguments->begin(), container.arguments->end());
+    const bool hasNoWrapper = beginsWithServer(command);
     command = shell::unwrapShellCommand(std::move(command));
 
     DeployedServer server;
@@ -300,6 +301,7 @@ DeployedServer makeServer(DeploymentInput& input, const DockerContainer& contain
     // The entrypoint of a custom image may add flags.
     const bool runsProgramDirectly =
         server.receivesFlagsDirectly && (container.entrypoint || hasDirectEntrypoint(server.image));
+    server.isMainProcess = runsProgramDirectly && hasNoWrapper;
     server.areFlagsKnown = runsProgramDirectly && areAllFlagsKnown(command);
     addStartupGaps(server, container.entrypoint.has_value());
     server.areFilesKnown = isOfficialImage(server.image);

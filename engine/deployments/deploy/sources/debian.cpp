@@ -50,13 +50,30 @@ HostsEntries readHosts(std::string_view text)
     return out;
 }
 
+/// The input folder that the `configurationFolderComment` of a unit's file names, by that file.
+using DeclaredFolders = std::map<std::string, std::string>;
+
+DeclaredFolders findDeclaredFolders(const DeploymentInput& input, const std::map<UnitKey, UnitFiles>& units)
+{
+    DeclaredFolders out;
+    for (const auto& [key, files] : units)
+        for (const std::string& file :
+            {files.defaultsFile, files.unitFile, files.dropIns.empty() ? "" : files.dropIns.front()})
+            for (const std::string& line : splitAt(file.empty() ? "" : input.files.at(file), '\n'))
+                if (line.starts_with(systemd::configurationFolderComment))
+                    out[file] =
+                        resolvePath(folderOf(file), trimSpace(line.substr(systemd::configurationFolderComment.size())));
+    return out;
+}
+
 /// Adds the server that one systemd unit starts to the deployment.
 class UnitReader {
 public:
-    UnitReader(DeploymentInput& input, const UnitKey& key, const UnitFiles& files)
+    UnitReader(DeploymentInput& input, const UnitKey& key, const UnitFiles& files, const DeclaredFolders& declared)
         : m_input(input)
         , m_key(key)
         , m_files(files)
+        , m_declaredFolders(declared)
     {
         const bool isRoot = key.etcFolder == "/etc" || key.etcFolder == "-" || key.etcFolder.empty();
         m_machineFolder = isRoot ? stripGenericFolders(key.folder) : folderOf(key.etcFolder);
@@ -197,6 +214,7 @@ private:
         server.gaps = m_gaps;
         server.flags = readFlags(words);
         server.areFlagsKnown = areAllFlagsKnown(words);
+        server.isMainProcess = beginsWithServer(words);
         for (const auto& [name, value] : m_environment)
             server.environment[name] = value.text;
         server.isEnvironmentKnown = m_isEnvironmentKnown;
@@ -232,23 +250,17 @@ private:
             if (folder.empty() || folder == "/")
                 break;
         }
-        // It may also be the only such file in a folder such as "configs/prometheus".
-        const std::string ending = "/" + resolvePath(fileNameOf(folderOf(path)), fileNameOf(path));
-        std::vector<std::string> found;
-        for (const auto& [name, text] : m_input.files)
-            if (name.ends_with(ending) && !isSamplePath(m_input.files, name))
-                found.push_back(name);
-        return found.size() == 1 ? found.front() : std::string();
-    }
-
-    /// Returns the input folder that a `configurationFolderComment` names, or std::nullopt.
-    std::optional<std::string> findDeclaredFolder() const
-    {
-        const std::string file = primaryLocation().file;
-        for (const std::string& line : splitAt(m_input.files.at(file), '\n'))
-            if (line.starts_with(systemd::configurationFolderComment))
-                return resolvePath(folderOf(file), trimSpace(line.substr(systemd::configurationFolderComment.size())));
-        return std::nullopt;
+        // It may also be the only such file in a folder such as "configs/prometheus", or the only one at all.
+        for (const std::string& ending :
+            {resolvePath(fileNameOf(folderOf(path)), fileNameOf(path)), std::string(fileNameOf(path))}) {
+            std::vector<std::string> found;
+            for (const auto& [name, text] : m_input.files)
+                if (name.ends_with("/" + ending) && !isSamplePath(m_input.files, name))
+                    found.push_back(name);
+            if (found.size() == 1)
+                return found.front();
+        }
+        return {};
     }
 
     /// Adds the configuration file and everything else in its folder to `server`.
@@ -259,15 +271,17 @@ private:
         const std::string defaultPath =
             isPrometheus ? "/etc/prometheus/prometheus.yml" : "/etc/prometheus/alertmanager.yml";
         const std::string path = configFlag == nullptr ? defaultPath : configFlag->value;
-        const auto declared = findDeclaredFolder();
-        const bool isGuessed = !declared && m_key.etcFolder == "-";
-        const std::string file = declared ? resolvePath(*declared, fileNameOf(path))
-            : isGuessed                   ? findNearbyCopy(path)
-                                          : toInputPath(path);
+        const auto declared = m_declaredFolders.find(primaryLocation().file);
+        std::string file = declared == m_declaredFolders.end() ? "" : resolvePath(declared->second, fileNameOf(path));
+        if (!m_input.files.contains(file))
+            file = m_key.etcFolder == "-" ? findNearbyCopy(path) : toInputPath(path);
         if (!m_input.files.contains(file))
             return;
         const std::string folder = folderOf(file);
-        if (isGuessed)
+        // `halab pair` declares the folder in the second unit. That says how both units of the pair run.
+        if (std::ranges::contains(m_declaredFolders, folder, &DeclaredFolders::value_type::second))
+            std::erase_if(server.gaps, [](const Gap& gap) { return gap.aspect == ServerAspect::Replicas; });
+        else if (m_key.etcFolder == "-")
             server.gaps.push_back(
                 assumedCopyGap(path, file, configFlag == nullptr ? server.location : configFlag->location));
         if (configFlag == nullptr)
@@ -330,6 +344,7 @@ private:
     DeploymentInput& m_input;
     const UnitKey& m_key;
     const UnitFiles& m_files;
+    const DeclaredFolders& m_declaredFolders;
     std::string m_machineFolder; ///< The input folder that represents the machine.
     systemd::UnitEnvironment m_environment;
     bool m_isEnvironmentKnown = true;
@@ -366,8 +381,10 @@ void readDebian(DeploymentInput& input)
 {
     auto& servers = input.deployment.servers;
     const auto firstNew = servers.size();
-    for (const auto& [key, files] : systemd::findUnits(input))
-        UnitReader(input, key, files).read();
+    const auto units = systemd::findUnits(input);
+    const DeclaredFolders declared = findDeclaredFolders(input, units);
+    for (const auto& [key, files] : units)
+        UnitReader(input, key, files, declared).read();
     shareMachineNames(std::span(servers).subspan(firstNew));
 }
 

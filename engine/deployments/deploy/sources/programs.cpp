@@ -152,6 +152,11 @@ bool startsServerDirectly(const std::vector<SourceValue>& command)
     });
 }
 
+bool beginsWithServer(const std::vector<SourceValue>& command)
+{
+    return command.empty() || startsServerDirectly({command.front()});
+}
+
 bool isOfficialImage(std::string_view image)
 {
     for (const std::string_view registry : {"docker.io/", "index.docker.io/", "quay.io/", "ghcr.io/"})

@@ -25,6 +25,8 @@ std::vector<ServerFlag> readFlags(const std::vector<SourceValue>& arguments);
 /// Returns true if the command's flags go straight to the server. A command of only flags goes to the image's
 /// entrypoint. A wrapper ("/start.sh --x") may add or drop flags.
 bool startsServerDirectly(const std::vector<SourceValue>& command);
+/// Returns true if no other program stands before the server in `command`, not even one that passes its flags on.
+bool beginsWithServer(const std::vector<SourceValue>& command);
 
 /// Returns true for images published by the Prometheus project. The content of other images with the same name is
 /// unknown.

@@ -67,8 +67,6 @@ Status addHeartbeatRoute(edit::YamlEditor& file, const edit::YamlPath& root, con
 
 /// Returns a group_interval that outlasts the wait of the last Alertmanager, or std::nullopt if the given one does.
 std::optional<Duration> lengthenGroupInterval(Duration groupInterval, std::size_t clusterSize, Duration peerTimeout);
-/// Returns a --cluster.peer-timeout that fits `groupInterval`, or std::nullopt if it would be too short for a receiver.
-std::optional<Duration> shortenPeerTimeout(Duration groupInterval, std::size_t clusterSize);
 
 /// What a pair may need, and old releases lack.
 enum class PairFeature {

@@ -1,7 +1,6 @@
 // Keeps the time that the last Alertmanager waits for its peers below each group_interval. Otherwise it flushes a group
 // that the first has already sent anew, and repeats a notification although nothing has failed.
 
-#include "alertmanager/defaults.h"
 #include "export/configuration/pair_needs.h"
 
 #include <algorithm>
@@ -21,17 +20,6 @@ std::optional<Duration> lengthenGroupInterval(Duration groupInterval, std::size_
 {
     const Duration wait = countWaitingPeers(clusterSize) * peerTimeout;
     return groupInterval > wait ? std::nullopt : std::optional(2 * wait);
-}
-
-std::optional<Duration> shortenPeerTimeout(Duration groupInterval, std::size_t clusterSize)
-{
-    using std::chrono::seconds;
-    constexpr seconds shortest{5}, ample{10}; // a receiver must answer within the timeout
-    const Duration share = groupInterval / std::max<std::int64_t>(countWaitingPeers(clusterSize), 1);
-    const Duration half = std::chrono::floor<seconds>(share / 2);
-    if (half < shortest)
-        return std::nullopt;
-    return share >= ample + shortest ? std::clamp<Duration>(half, ample, alertmanager::defaultPeerTimeout) : half;
 }
 
 } // namespace halab::exports

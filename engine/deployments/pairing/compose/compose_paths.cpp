@@ -47,6 +47,22 @@ void collectVariables(const std::string& text, const std::vector<std::string>& d
     }
 }
 
+/// Returns the variables that the definition lists without a value, which Compose then takes from `.env`.
+std::vector<std::string> listPassedVariables(const yaml::Node& definition)
+{
+    std::vector<std::string> out;
+    for (const char* path : {"environment", "build.args"})
+        if (const yaml::Node* entries = yaml::memberAt(&definition, path)) {
+            for (const yaml::Node& item : entries->items)
+                if (!item.scalar.contains('='))
+                    out.push_back(item.scalar);
+            for (const auto& [name, value] : entries->members)
+                if (value.isNull())
+                    out.push_back(name.scalar);
+        }
+    return out;
+}
+
 } // namespace
 
 const ServicePaths::Mount* ServicePaths::findMount(const std::string& path) const
@@ -109,6 +125,8 @@ std::map<std::string, ServicePaths> readServicePaths(
                 if (node == nullptr)
                     continue;
                 collectVariables(yaml::canonicalYaml(*node), dotEnv, paths.variables);
+                for (const std::string& name : listPassedVariables(*node))
+                    collectVariables("${" + name + "}", dotEnv, paths.variables);
                 for (const std::string& name : listReferences(*node, "env_file", "path"))
                     paths.environmentFiles.push_back(
                         deploy::normalizePath(deploy::interpolateVariables(name, {}, variables).value));

@@ -61,6 +61,9 @@ Status ComposePlatform::checkKeys(const Service& service, const Definitions& def
     const edit::SourceFiles files(draft().input().files);
     for (const auto& [file, definition] : definitions) {
         HALAB_TRY(composeCopyRules().checkKeys(service.name, definition, file));
+        for (const yaml::Node& option : yaml::itemsOf(&definition, "security_opt")) // it names a file of this machine
+            if (draft().addsMachine() && option.scalar.starts_with("seccomp") && !option.scalar.ends_with("unconfined"))
+                return refuseToCopy(service.name, option.scalar, deploy::locationOf(option, file));
         for (const yaml::Member& member : definition.members) {
             // The parsed definition has lost these tags, so its copy would be merged differently.
             const SourceLocation location = deploy::locationOf(member.key, file);

@@ -2,7 +2,6 @@
 
 #include "base/yaml_access.h"
 #include "base/yaml_writer.h"
-#include "deploy/image_user.h"
 #include "deploy/paths.h"
 #include "lint/sockets.h"
 #include "pairing/compose/compose_platform.h"
@@ -92,8 +91,7 @@ void ComposePlatform::addRestart(
     const std::string name = placeOf(*member.server).path.back();
     const auto service = std::ranges::find(m_services, name, &Service::name);
     bool hasChangedFile = false;
-    bool missesChange =
-        deploy::isDistrolessImage(member->image) || !member->receivesFlagsDirectly; // no signal reaches it
+    bool missesChange = !acceptsSignal(member);
     bool holdsChange = changed.contains(name);
     for (const deploy::ServerFile& file : member->files) {
         if (!draft().result().files.contains(file.document.location.file))

@@ -5,6 +5,7 @@
 #include "deploy/setups.h"
 #include "lint/sockets.h"
 #include "pairing/draft.h"
+#include "pairing/machine_paths.h"
 
 #include <algorithm>
 #include <array>
@@ -96,12 +97,12 @@ const CopyTable& composeCopyRules()
             "dns_opt "
             "dns_search domainname entrypoint expose group_add image init isolation logging mem_* memswap_limit "
             "oom_kill_disable oom_score_adj pids_limit platform privileged pull_policy pull_refresh_after read_only "
-            "restart runtime scale security_opt shm_size stdin_open stop_grace_period stop_signal storage_opt sysctls "
+            "restart runtime scale shm_size stdin_open stop_grace_period stop_signal storage_opt sysctls "
             "tmpfs tty ulimits user userns_mode working_dir x-*"},
         {"", Adapt,
             "build configs container_name depends_on deploy env_file environment external_links extra_hosts "
             "healthcheck "
-            "hostname labels links network_mode networks ports profiles secrets volumes"},
+            "hostname labels links network_mode networks ports profiles secrets security_opt volumes"},
         {"", LeaveOut, "develop mac_address"},
         {"", Refuse,
             "credential_spec device_cgroup_rules devices extends gpus ipc label_file models pid post_start pre_stop "
@@ -116,11 +117,19 @@ const CopyTable& composeCopyRules()
 const deploy::ContainerVolume* findDataMount(
     const deploy::compose::ComposeService& service, const deploy::DeployedServer& server)
 {
-    const auto found = std::ranges::find(service.volumes, server.storage.location, &deploy::ContainerVolume::location);
+    const auto findMountOf = [&](const std::string& path) {
+        const deploy::ContainerVolume* out = nullptr;
+        for (const deploy::ContainerVolume& volume : service.volumes)
+            if (!volume.isCopied && isInFolder(volume.target, path) &&
+                (out == nullptr || volume.target.size() > out->target.size()))
+                out = &volume;
+        return out;
+    };
+    const deploy::ContainerVolume* data = findMountOf(server.storage.path);
     const deploy::ServerFile* configuration = deploy::configurationFile(server);
-    const bool isOwn = found != service.volumes.end() && !found->source.value.empty() &&
-        (configuration == nullptr || configuration->mountLocation != found->location);
-    return isOwn ? &*found : nullptr;
+    const bool isOwn = data != nullptr && !data->source.value.empty() &&
+        (configuration == nullptr || findMountOf(configuration->path) != data);
+    return isOwn ? data : nullptr;
 }
 
 void mergeServiceDefinition(yaml::Node& definition, const yaml::Node& later)
@@ -130,7 +139,9 @@ void mergeServiceDefinition(yaml::Node& definition, const yaml::Node& later)
     constexpr std::array listKeys{"dns", "dns_search", "env_file", "tmpfs"}; // one value may stand alone
     for (const auto& [key, value] : later.members) {
         yaml::Node& own = yaml::ensureMember(definition, key.scalar);
-        if (own.isNull() || std::ranges::contains(replacedKeys, key.scalar)) {
+        const bool changesLogDriver = key.scalar == "logging" && value.find("driver") != nullptr &&
+            own.find("driver") != nullptr && own.find("driver")->scalar != value.find("driver")->scalar;
+        if (own.isNull() || changesLogDriver || std::ranges::contains(replacedKeys, key.scalar)) {
             own = value;
         } else if (key.scalar == "extra_hosts" || std::ranges::contains(entryKeys, key.scalar)) {
             const std::string_view separators = key.scalar == "extra_hosts" ? "=:" : "=";

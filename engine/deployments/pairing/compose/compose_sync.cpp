@@ -26,20 +26,6 @@ std::string findDataSource(const ServicePaths& paths, const PairMember& member)
     return mount == nullptr || holdsConfiguration ? paths.findSource(member->storage.path) : mount->source;
 }
 
-/// Returns the paths in its container that the server reads, as far as its flags, variables and files name them.
-std::vector<std::string> listReadPaths(const PairMember& member)
-{
-    auto out = listStartupPaths(member);
-    for (const std::string& configuration : listConfigurationPaths(member)) {
-        out.push_back(configuration);
-        const deploy::ServerFile* file = member->file(configuration);
-        if (file != nullptr && file->document.root)
-            for (const yaml::Node* name : listNamedFiles(*file->document.root))
-                out.push_back(deploy::resolvePath(folderOf(configuration), name->scalar));
-    }
-    return out;
-}
-
 const PairMember* findMemberNamed(const PairDraft& draft, const std::string& service)
 {
     const auto found =

@@ -83,7 +83,7 @@ public:
 Result<std::unique_ptr<PairPlatform>> makeKubernetesPlatform(PairDraft& draft)
 {
     if (!draft.options().machines.empty())
-        return refuse(I18n::tr("Kubernetes chooses the machines. Leave out their addresses."));
+        return refuseInput({}, I18n::tr("Kubernetes chooses the machines. Leave out their addresses."));
     return std::make_unique<KubernetesPlatform>(draft);
 }
 

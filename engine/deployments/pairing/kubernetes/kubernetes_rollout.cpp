@@ -2,9 +2,8 @@
 
 #include "base/text.h"
 #include "base/yaml_writer.h"
-#include "deploy/image_user.h"
+#include "deploy/sources/commands.h"
 #include "deploy/sources/kubernetes/appliers.h"
-#include "deploy/sources/programs.h"
 #include "pairing/kubernetes/kubernetes_steps.h"
 
 #include <algorithm>
@@ -62,22 +61,12 @@ bool hasChangedFiles(const PairDraft& draft, const PairMember& member, bool isMo
     });
 }
 
-/// Returns true if the container has `kill`, and the server is its process 1.
-bool acceptsSignal(const PairDraft& draft, const PairMember& member)
-{
-    const yaml::Node* pod = workloadOf(draft, member).pod.get();
-    return deploy::isOfficialImage(member->image) && !deploy::isDistrolessImage(member->image) &&
-        member->receivesFlagsDirectly && yaml::memberText(pod, "shareProcessNamespace") != "true" &&
-        yaml::memberText(pod, "hostPID") != "true";
-}
-
 /// Returns true if the server gets its changes only when somebody deletes its pod.
 bool needsDeletion(const PairDraft& draft, const PairMember& member)
 {
     if (isPodChanged(draft, member))
         return workloadOf(draft, member).update == PodUpdate::WaitsForDelete;
-    return hasChangedFiles(draft, member, true) ||
-        (hasChangedFiles(draft, member, false) && !acceptsSignal(draft, member));
+    return hasChangedFiles(draft, member, true) || (hasChangedFiles(draft, member, false) && !acceptsSignal(member));
 }
 
 class KubernetesRollout {
@@ -278,6 +267,30 @@ Status checkOtherDeployments(const PairDraft& draft, const ManifestIndex& manife
     return {};
 }
 
+/// Fails if a script makes an object that a server reads from a manifest, because only one of the two is in use.
+Status checkScriptMadeObjects(const PairDraft& draft, const std::vector<Manifest>& objects)
+{
+    const auto isRead = [&](const Manifest& object) {
+        return std::ranges::any_of(draft.members(), [&](const PairMember& member) {
+            return std::ranges::contains(member->files, object.location.file,
+                [](const deploy::ServerFile& file) { return file.document.location.file; });
+        });
+    };
+    for (const auto& command : deploy::findScriptCommands(draft.input(), "kubectl")) {
+        const auto has = [&](std::string_view word) {
+            return std::ranges::contains(command.words, word, &deploy::SourceValue::value);
+        };
+        for (const Manifest& object : objects)
+            if (has("create") && has(object.name) && isRead(object) &&
+                (object.kind == "ConfigMap" ? has("configmap") || has("cm") : object.kind == "Secret" && has("secret")))
+                return refuseInput(command.words.front().location,
+                    I18n::tr(
+                        "This command makes the %1 %2, and %3 defines it too. Remove the one that you do not use."),
+                    {object.kind, object.name, object.location.file});
+    }
+    return {};
+}
+
 void warnOfLostData(PairDraft& draft)
 {
     for (const PairMember& member : draft.members())
@@ -304,13 +317,19 @@ Status checkSingleDefinitions(const PairDraft& draft)
         return old != draft.original().files.end() && old->second != draft.text(object.location.file);
     };
     std::map<decltype(identityOf(Manifest())), const Manifest*> seen;
-    for (const Manifest& object : manifests.objectsOf(draft.members().front()->site)) {
+    const auto& objects = manifests.objectsOf(draft.members().front()->site);
+    HALAB_TRY(checkScriptMadeObjects(draft, objects));
+    for (const Manifest& object : objects) {
+        if (isChanged(object) && yaml::memberText(object.root.get(), "immutable") == "true")
+            return refuseInput({.file = object.location.file},
+                I18n::tr("The %1 %2 is immutable, so Kubernetes would refuse a change. Remove that key first."),
+                {object.kind, object.name});
         const Manifest& other = *seen.try_emplace(identityOf(object), &object).first->second;
         if (other.location.file != object.location.file && (isChanged(object) || isChanged(other)) &&
             object.kind != "Namespace" && yaml::canonicalYaml(*object.root) != yaml::canonicalYaml(*other.root))
             return refuseAt({.file = other.location.file, .line = isChanged(other) ? 0 : other.location.line},
-                I18n::tr("%1 defines the %2 %3 too, and no script shows which of the two is in use. Remove one, or "
-                         "name only the files in use."),
+                I18n::tr("%1 defines the %2 %3 too, and no script shows which of the two is in use. Move the "
+                         "other one out of this folder."),
                 {object.location.file, object.kind, object.name});
     }
     return {};

@@ -120,6 +120,9 @@ private:
                     I18n::tr("The claim %1 is not among the files, so HA Lab cannot write one like it. Add its "
                              "manifest."),
                     {name});
+            constexpr char classAnnotation[] = "volume.beta.kubernetes.io/storage-class"; // it overrides the spec
+            if (yaml::memberOf(memberAt(claim->root.get(), "metadata.annotations"), classAnnotation) != nullptr)
+                return refuseToCopy(name, classAnnotation, claim->location);
             yaml::Node spec = *claim->root->find("spec");
             for (const char* key : {"volumeName", "dataSource", "dataSourceRef"})
                 yaml::takeMember(spec, key);

@@ -3,6 +3,7 @@
 #include "base/durations.h"
 #include "base/regex.h"
 #include "deploy/pair_files.h"
+#include "deploy/paths.h"
 #include "deploy/setups.h"
 #include "export/configuration/pair_needs.h"
 #include "lint/sockets.h"
@@ -126,14 +127,37 @@ std::vector<std::string> listStartupPaths(const PairMember& member)
     return out;
 }
 
+std::vector<std::string> listReadPaths(const PairMember& member)
+{
+    auto out = listStartupPaths(member);
+    for (const std::string& configuration : listConfigurationPaths(member)) {
+        out.push_back(configuration);
+        const deploy::ServerFile* file = member->file(configuration);
+        if (file != nullptr && file->document.root)
+            for (const yaml::Node* name : listNamedFiles(*file->document.root))
+                out.push_back(deploy::resolvePath(folderOf(configuration), name->scalar));
+    }
+    return out;
+}
+
 SyncedServer describeSyncedServer(const PairMember& member, const std::string& name)
 {
+    // The tools of older releases refuse the flag, so they get only the features that they need.
+    static const Regex changesSyntax =
+        *Regex::compileAnchored("promql-(experimental|duration|extended|binop).*|.*-mode");
+    std::vector<std::string> features;
+    for (const deploy::SourceValue* flag : member->flagsNamed("enable-feature"))
+        for (const std::string& feature : splitAt(flag->value, ','))
+            if (changesSyntax.matches(feature))
+                features.push_back(feature);
     return {.kind = member->kind,
         .name = name,
         .isSecond = member.isOnSecondMachine,
         .webAddress = findOwnWebAddress(member),
         .configurations = listConfigurationPaths(member),
-        .tool = member->kind == ServerKind::Prometheus ? "promtool" : "amtool"};
+        .tool = member->kind == ServerKind::Prometheus ? "promtool" : "amtool",
+        .features = joined(features, ","),
+        .acceptsSignal = acceptsSignal(member)};
 }
 
 std::unexpected<Error> refuseSharedSecrets(const std::string& file, const std::string& other, const std::string& server)

@@ -31,6 +31,8 @@ std::string describeRemoval();
 std::vector<std::string> listConfigurationPaths(const PairMember& member);
 /// Returns the other files and folders that the server's flags and variables name.
 std::vector<std::string> listStartupPaths(const PairMember& member);
+/// Returns all paths that the server reads, as far as its flags, variables and files name them.
+std::vector<std::string> listReadPaths(const PairMember& member);
 SyncedServer describeSyncedServer(const PairMember& member, const std::string& name);
 std::unexpected<Error> refuseSharedSecrets(
     const std::string& file, const std::string& other, const std::string& server);

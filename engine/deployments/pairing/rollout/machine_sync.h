@@ -48,12 +48,16 @@ struct SyncedServer {
     std::string workingFolder = {};
     std::string tool = {}; ///< Its promtool or amtool.
     std::string user = {}; ///< The user of its unit.
+    std::string ownFolder = {}; ///< For a unit, the folder beside the script that has its configuration.
+    std::string features = {}; ///< Those of its --enable-feature that decide which files are valid, between commas.
+    bool acceptsSignal = false;
     bool hasFixedAddress = false; ///< True if a second container of its service cannot start.
 };
 
 /// An alert that leads to a receiver.
 struct ReceiverTest {
     std::string receiver;
+    std::string integrations = {}; ///< A regular expression for the types of its integrations.
     std::string labels; ///< Quoted for a shell. Each follows a space.
     Duration earliest{}, latest{}; ///< When the notification can be sent.
 };

@@ -20,6 +20,7 @@ constexpr char scriptUsage[] = R"sh(, which also updates it. It keeps the second
 # On the first machine:
 #   sh pair.sh start     copies the files, and starts the second machine's servers
 #   sh pair.sh sync      after each change: validates, copies, reloads both replicas, and compares them
+#                        with units, it stops if the files beside it are not installed. --installed goes on anyway
 #   sh pair.sh compare   only compares
 #   sh pair.sh test      makes the second Alertmanager deliver a test alert to each receiver
 #   sh pair.sh test LABEL=VALUE...   does that for one alert with these labels
@@ -128,7 +129,9 @@ std::string formatFileLists(const MachineSync& sync)
 
 std::string formatCheckCommand(const SyncedServer& server)
 {
-    const std::string check = server.kind == ServerKind::Prometheus ? "check config " : "check-config ";
+    const std::string check =
+        (server.features.empty() ? "" : quotedForShell("--enable-feature=" + server.features) + " ") +
+        (server.kind == ServerKind::Prometheus ? "check config " : "check-config ");
     return server.configurations.empty()
         ? ":"
         : "check_with_tool \"$1\" " + check + quotedForShell(server.configurations.front());
@@ -141,8 +144,8 @@ std::string formatReceiverTests(const MachineSync& sync)
     };
     std::string lines;
     for (const ReceiverTest& test : sync.receiverTests)
-        lines += "  try_receiver " + quoteScriptWord(test.receiver) + " " + formatSeconds(test.earliest) + " " +
-            formatSeconds(test.latest) + test.labels + "\n";
+        lines += "  try_receiver " + quoteScriptWord(test.receiver) + " " + quoteScriptWord(test.integrations) + " " +
+            formatSeconds(test.earliest) + " " + formatSeconds(test.latest) + test.labels + "\n";
     for (const std::string& receiver : sync.receiversWithoutTest)
         lines += "  " + formatPrint("Not tried: " + receiver + ". Give the labels that lead there.") + "\n";
     return formatFunction("try_receivers", lines.empty() ? "  fail 'No receiver has an integration.'\n" : lines);
@@ -185,7 +188,13 @@ std::string formatComposeSettings(const MachineSync& sync)
 
 std::string formatSystemdSettings(const MachineSync& sync)
 {
+    const auto formatComparison = [](const SyncedServer& server) {
+        return server.ownFolder.empty() ? ":"
+                                        : "compare_with_installed \"$1\" " +
+                quotedForShell(server.configurations.front()) + " " + quotedForShell(server.ownFolder);
+    };
     return formatListFunction("required_programs", sync.requiredPrograms) +
+        formatServerFunction(sync, "find_uninstalled", formatComparison) +
         formatServerFunction(sync, "user_of", [](const SyncedServer& server) { return formatPrint(server.user); });
 }
 
@@ -205,6 +214,8 @@ std::string formatPairScript(const MachineSync& sync)
     out += formatServerFunction(
         sync, "working_folder_of", [](const SyncedServer& server) { return formatPrint(server.workingFolder); });
     out += formatServerFunction(sync, "tool_of", [](const SyncedServer& server) { return formatPrint(server.tool); });
+    out += formatServerFunction(
+        sync, "accepts_signal", [](const SyncedServer& server) { return server.acceptsSignal ? "true" : "false"; });
     out += formatServerFunction(sync, "check_configuration", formatCheckCommand) + formatReceiverTests(sync);
     out += isCompose ? formatComposeSettings(sync) : formatSystemdSettings(sync);
     return out + copyShellFunctions() + (isCompose ? composeShellFunctions() : systemdShellFunctions()) +

@@ -20,6 +20,7 @@ can_read() { ! has_shell "$1" || inside "$1" cat "$2" >/dev/null 2>&1; }
 stop_servers() { compose down; }
 forget_servers() { :; }
 check_machine() { :; }
+check_installed() { :; }
 run_amtool() { inside "$alertmanager" amtool "$@"; }
 
 # A new container sees the files as they are now. A running one misses a replaced file that it mounts alone.
@@ -53,11 +54,11 @@ wait_until_loaded() {
 
 activate() {
   [ "$side" = first ] || { start_container "$1" && wait_until_loaded "$1"; } || return 1
-  if ! has_shell "$1" || ! sees_its_files "$1"; then
+  if ! accepts_signal "$1" || ! has_shell "$1" || ! sees_its_files "$1"; then
     compose restart "$1" && wait_until_loaded "$1" || return 1
   fi
   outcome='was restarted'
-  ! has_shell "$1" || reload "$1"
+  ! accepts_signal "$1" || ! has_shell "$1" || reload "$1"
 }
 
 )sh";
@@ -69,7 +70,7 @@ owner_format=%U:%G
 with_servers() { as_root "$@"; }
 source_of() { printf '%s\n' "$2"; }
 # The request stays on this machine and has no secret, so any certificate will do.
-metrics_of() { curl --silent --fail --insecure --globoff --noproxy '*' --max-time 5 "$2://$(address_of "$1")/metrics"; }
+metrics_of() { curl --silent --fail --insecure --globoff --noproxy '*' --max-time 5 "$2://$(address_of "$1")${3:-/metrics}"; }
 signal_reload() { systemctl kill --kill-who=main --signal=HUP "$1"; }
 log_since() { journalctl --unit "$1" --since "@$2"; }
 is_running() { systemctl is-active --quiet "$1"; }
@@ -106,11 +107,32 @@ check_machine() {
   done
 }
 
+# compare_with_installed SERVER CONFIGURATION FOLDER: prints each file of that server in FOLDER that is not installed.
+compare_with_installed() (
+  installed=${2%/*} own=$(realpath "$3")
+  source_of() { case $2 in "$installed"/*) printf '%s\n' "$own${2#"$installed"}" ;; esac; }
+  touch "$work/named-by-$1"
+  add_named "$1" "$2" | grep ^file | cut -d' ' -f5- | sort -u | while IFS= read -r path; do
+    copy=$installed${path#"$own"}
+    cmp -s "$path" "$copy" || grep -qxF -e "$copy" "$work/named-by-$1" || printf '  %s differs from %s\n' "$path" "$copy"
+  done
+  rm "$work/named-by-$1"
+)
+
+check_installed() {
+  differences=$(for server in $servers; do find_uninstalled "$server"; done | sort -u)
+  [ -z "$differences" ] || fail "The servers use other files than those beside this script:$newline$differences
+Nothing was changed. Make them equal. Or add --installed to go on with the installed files."
+}
+
 activate() {
   if [ "$side" = second ] && { [ -e "$state/restart" ] || ! is_running "$1"; }; then
     systemctl daemon-reload && systemctl enable --quiet "$1" && restart "$1" || return 1
+  elif ! accepts_signal "$1"; then
+    restart "$1" || return 1
   fi
-  reload "$1"
+  outcome='was restarted'
+  ! accepts_signal "$1" || reload "$1"
 }
 
 )sh";
@@ -151,26 +173,32 @@ check_secrets() {
   done
 }
 
-# Prints what both replicas must agree on.
+ask() { { metrics_of "$1" http "${2:-}" || metrics_of "$1" https "${2:-}"; } 2>/dev/null; }
+
+# Prints what both replicas must agree on, or nothing if the server does not tell. External labels may differ.
 facts_of() {
-  { metrics_of "$1" http || metrics_of "$1" https; } 2>/dev/null | sed -En '
+  if [ "$(program_of "$1")" = prometheus ]; then
+    loaded=$(ask "$1" /api/v1/status/config | sed -n 's/.*"yaml":"//p')
+    [ -n "$loaded" ] || return 0
+    printf '%s\n' "$loaded" | sed 's/\\n/\n/g' | awk '!/^    / { skips = 0 } !skips; /^  external_labels:/ { skips = 1 }'
+    text='"([^"\\]|\\.)*"'
+    ask "$1" /api/v1/rules | grep -oE "\"name\":$text,\"query\":$text(,\"[a-zA-Z]*(duration|For)\":[0-9.]+|,\"(labels|annotations)\":[{](${text}[:,]?)*[}])*" | sort
+  fi
+  ask "$1" | sed -En '
     s/^([a-z]+_build_info).*(version="[^"]*").*/\1 \2/p
-    /^(alertmanager_config_hash|[a-z]+_config_last_reload_successful|prometheus_rule_group_rules)[ {]/p' | sort
+    /^(alertmanager_config_hash|[a-z]+_config_last_reload_successful)[ {]/p' | sort
 }
 write_facts() { for server in $servers; do facts_of "$server" >>"$work/facts-$(program_of "$server")"; done; }
 
-metric_sum() {
-  { metrics_of "$1" http || metrics_of "$1" https; } 2>/dev/null |
-    awk -v name="^($2)[ {]" '$0 ~ name { sum += $NF } END { printf "%d\n", sum }'
-}
+metric_sum() { ask "$1" | awk -v name="^$2" '$0 ~ name { sum += $NF } END { printf "%d\n", sum }'; }
 
 compare_servers() {
   for server in $servers; do
     expected=$work/facts-$(program_of "$server")
-    [ -s "$expected" ] || { echo "The metrics of $server are not open, so it was not compared." && continue; }
+    [ -s "$expected" ] || { echo "$server does not tell what it has loaded, so it was not compared." && continue; }
     for attempt in $(seq 30); do
       facts_of "$server" | diff "$expected" - >"$work/output" && problem='' ||
-        problem="$server (>) differs from the first server (<):$newline$(grep '^[<>]' "$work/output")"
+        problem="$server (>) differs from the first server (<):$newline$(grep '^[<>]' "$work/output" | head -20)"
       [ "$server" != "$alertmanager" ] || [ "$(metric_sum "$server" alertmanager_cluster_members)" -ge 2 ] ||
         problem="The Alertmanagers are no cluster, so each page comes twice. Open the gossip port for TCP and UDP."
       [ -n "$problem" ] || break
@@ -181,27 +209,37 @@ compare_servers() {
   done
 }
 
-# try_receiver NAME EARLIEST LATEST LABEL=VALUE...: only this Alertmanager gets the alert, so only it can deliver it.
+# Prints one counter of the second Alertmanager, for the integrations that are tested.
+count() { metric_sum "$alertmanager" "alertmanager_($1)[{].*integration=\"($types)\""; }
+query_alerts() { run_amtool --alertmanager.url="http://$(address_of "$alertmanager")" alert query --quiet "$@"; }
+
+# try_receiver NAME TYPES EARLIEST LATEST LABEL=VALUE...: only this Alertmanager gets the alert, so only it can deliver it.
+# Its counters tell types of integrations apart, but not receivers. So each request of these types must have ended.
 try_receiver() {
-  receiver=$1 earliest=$2 latest=$3 && shift 3
-  failures='alertmanager_notifications_failed_total|alertmanager_notification_requests_failed_total'
-  requests=alertmanager_notification_latency_seconds_count
-  failed=$(metric_sum "$alertmanager" "$failures") sent=$(metric_sum "$alertmanager" $requests) started=$(date +%s)
+  receiver=$1 types=$2 earliest=$3 latest=$4 started=$(date +%s) && shift 4
+  failures='notifications_failed_total|notification_requests_failed_total'
+  failed=$(count "$failures") begun=$(count notifications_total) ended=$(count notification_requests_total)
   echo "Sending a test alert to $receiver. That takes $earliest to $latest seconds."
+  # Beside other alerts, it may wait for their group, and their notifications could be taken for its own.
+  [ -z "$(query_alerts --active 'pair_test=""')" ] || earliest=$latest
   run_amtool --alertmanager.url="http://$(address_of "$alertmanager")" alert add "$@" "pair_test=at_$started" \
     --annotation='summary="A test of the second Alertmanager. Nothing is wrong."' \
-    --end="$(date -u -d "@$((started + latest + 30))" +%Y-%m-%dT%H:%M:%SZ)"
+    --end="$(date -u -d "@$((started + latest + 60))" +%Y-%m-%dT%H:%M:%SZ)"
   sleep "$earliest"
-  for _ in $(seq "$earliest" 5 "$latest"); do
-    now=$(metric_sum "$alertmanager" $requests)
-    [ "$(metric_sum "$alertmanager" "$failures")" = "$failed" ] ||
-      fail "The second Alertmanager could not deliver a notification. Its log says why."
-    [ "$now" = "$sent" ] || { echo "It has notified without an error. Check that the test reached $receiver." && return 0; }
+  [ -n "$(query_alerts --active "pair_test=at_$started")" ] || fail "A silence or an inhibition mutes the test alert."
+  for _ in $(seq "$earliest" 5 "$((latest + 20))"); do
+    requests=$(($(count notification_requests_total) - ended)) notifications=$(($(count notifications_total) - begun))
+    [ "$(count "$failures")" = "$failed" ] || fail "The second Alertmanager could not deliver a notification. Its log says why."
+    if [ "$notifications" -gt 0 ] && [ "$requests" -ge "$notifications" ]; then
+      echo "Its $notifications notifications were all accepted. Check that the test reached $receiver."
+      return 0
+    fi
     sleep 5
   done
-  fail "The second Alertmanager has sent nothing. A silence, an inhibition or a time interval may mute the alert."
+  [ "$notifications" = 0 ] || fail "A receiver has not answered the second Alertmanager. It may be $receiver."
+  fail "The second Alertmanager has sent nothing to $receiver. A time interval may mute the alert."
 }
-test_receivers() { if [ $# -gt 0 ]; then try_receiver 'its receiver' 50 350 "$@"; else try_receivers; fi; }
+test_receivers() { if [ $# -gt 0 ]; then try_receiver 'its receiver' '.*' 50 350 "$@"; else try_receivers; fi; }
 
 # ---- The way to the second machine
 
@@ -280,8 +318,9 @@ script=$(realpath "$0")
 case $command in --*) ;; *) cd "$(dirname "$script")" ;; esac
 case $command in
 start | sync)
-  case $* in '' | --replace) ;; *) fail "$command knows only the option --replace." ;; esac
+  case $* in '' | --replace | --installed) ;; *) fail "$command takes --replace or --installed." ;; esac
   connect
+  [ "$command" = start ] || [ "$*" = --installed ] || with_servers check_installed
   with_servers check_servers
   [ "$command" = start ] || with_servers activate_servers
   describe_first
@@ -325,7 +364,7 @@ esac
 
 std::string composeShellFunctions()
 {
-    return composeFunctions + exports::containerShellFunctions("$(address_of \"$1\")/metrics") + "\n" +
+    return composeFunctions + exports::containerShellFunctions("$(address_of \"$1\")${3:-/metrics}") + "\n" +
         exports::reloadShellFunctions();
 }
 

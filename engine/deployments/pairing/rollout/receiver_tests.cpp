@@ -47,15 +47,19 @@ void addReceiverTests(const PairDraft& draft, MachineSync& sync)
         if (examples.empty())
             continue;
         std::vector<std::string> receivers;
+        std::set<std::string> types;
         ReceiverTest test{.receiver = {}, .labels = examples.front().arguments};
         for (const deploy::DeployedRoute* route : setup.matchingRoutes({alert.begin(), alert.end()})) {
             if (untried.erase(route->receiver.value) == 0)
                 continue;
             receivers.push_back(route->receiver.value);
+            for (const deploy::DeployedIntegration& integration : setup.receiver(route->receiver.value)->integrations)
+                types.insert(integration.type);
             test.earliest = std::max(test.earliest, route->groupWait + turn + deliveryTime);
             test.latest = std::max(test.latest, test.earliest + route->groupInterval); // if its group exists already
         }
         test.receiver = joined(receivers);
+        test.integrations = joined(types, "|");
         if (!receivers.empty() && examples.front().alertName != heartbeat)
             sync.receiverTests.push_back(std::move(test));
     }

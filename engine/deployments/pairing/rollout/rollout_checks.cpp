@@ -45,6 +45,16 @@ Status checkDataFolders(const std::vector<RolloutStep>& steps, const std::vector
 
 Status checkCopies(const MachineSync& sync, const std::vector<PathUse>& uses)
 {
+    const auto refuseExcluded = [](const std::string& path, const std::string& excluded) {
+        return refuseInput({},
+            I18n::tr("The second machine needs %1, but %2 must not be copied. Move %1 to another folder."),
+            {path, excluded});
+    };
+    for (const PathUse& read : uses)
+        for (const PathUse& data : uses)
+            if (read.role == PathUse::Role::Configuration && data.role == PathUse::Role::Data &&
+                isInFolder(data.path, read.path))
+                return refuseExcluded(read.path, data.path);
     for (const SyncedPath& entry : sync.paths) {
         if (entry.kind == SyncedPath::Kind::DataFolder || entry.kind == SyncedPath::Kind::EmptyFolder)
             continue;
@@ -57,9 +67,7 @@ Status checkCopies(const MachineSync& sync, const std::vector<PathUse>& uses)
         }
         for (const std::string& excluded : sync.excludedPaths)
             if (isInFolder(excluded, source))
-                return refuse(
-                    I18n::tr("The second machine needs %1, but %2 must not be copied. Move %1 to another folder."),
-                    {source, excluded});
+                return refuseExcluded(source, excluded);
     }
     return {};
 }

@@ -24,6 +24,14 @@ std::string withFinalLine(const std::string& text, const std::string& line)
     return text + (text.empty() || text.ends_with('\n') ? "" : "\n") + line + "\n";
 }
 
+/// Returns the comment for the new file `copy` that tells the reader where the configuration of `first` is.
+std::string formatFolderComment(const PairMember& first, const std::string& copy)
+{
+    const std::string& configuration = deploy::configurationFile(*first.server)->document.location.file;
+    return std::string(deploy::systemd::configurationFolderComment) +
+        pathFrom(folderOf(copy), folderOf(configuration)) + "\n";
+}
+
 } // namespace
 
 SystemdPlatform::SystemdPlatform(PairDraft& draft)
@@ -39,7 +47,7 @@ SystemdPlatform::SystemdPlatform(PairDraft& draft)
 UnitCopy SystemdPlatform::describeCopy(const PairMember& first, const ServerUnit& unit) const
 {
     UnitCopy out{.name = unit.key.name,
-        .webPort = lint::webPortOf(*first.server),
+        .acceptsSignal = acceptsSignal(first),
         .firstData = unit.dataFolderOf(first),
         .secondData = draft().addsMachine() ? unit.dataFolderOf(first) : chooseDataFolder(first),
         .serverUnits = {},
@@ -51,18 +59,15 @@ UnitCopy SystemdPlatform::describeCopy(const PairMember& first, const ServerUnit
 
 Status SystemdPlatform::copyToSecondMachine(const PairMember& first, const ServerUnit& unit)
 {
-    HALAB_TRY(draft().configurations(first->kind));
-    const std::string& configuration = deploy::configurationFile(*first.server)->document.location.file;
     for (const auto& [file, path] : unit.installedPaths(unit.key.name)) {
         const std::string copy = m_secondFolder + "/etc/" + path;
-        const std::string comment = std::string(deploy::systemd::configurationFolderComment) +
-            pathFrom(folderOf(copy), folderOf(configuration)) + "\n";
         const auto text = file == unit.files.defaultsFile
             ? draft().text(file)
             : copyUnitFile(draft().text(file), file, describeCopy(first, unit));
         HALAB_TRY(text);
         draft().result().originalsOfCopies[copy] = file;
-        draft().write(copy, (file == first->location.file ? comment : "") + *text, describeSibling());
+        draft().write(
+            copy, (file == first->location.file ? formatFolderComment(first, copy) : "") + *text, describeSibling());
     }
     return {};
 }
@@ -86,6 +91,8 @@ Status SystemdPlatform::copyOnSameMachine(const PairMember& first, const ServerU
         HALAB_TRY(text);
         if (!unit.files.defaultsFile.empty())
             replaceAll(*text, "/etc/default/" + unit.key.name + "\n", "/etc/default/" + name + "\n");
+        if (unit.key.etcFolder == "-" && file == first->location.file)
+            text->insert(0, formatFolderComment(first, pathOf(path)));
         draft().result().originalsOfCopies[pathOf(path)] = file;
         draft().write(pathOf(path),
             needsWritablePath ? withServiceSetting(*text, "ReadWritePaths=" + copy.secondData) : *text,
@@ -109,6 +116,7 @@ Status SystemdPlatform::addSibling(ServerKind kind)
     for (const deploy::ServerFlag& flag : first->flags)
         if (!unit.installedPaths({}).contains(flag.value.location.file))
             return refuseToCopy(unit.key.name, flag.value.location.file);
+    HALAB_TRY(draft().configurations(kind));
     return draft().addsMachine() ? copyToSecondMachine(first, unit) : copyOnSameMachine(first, unit);
 }
 

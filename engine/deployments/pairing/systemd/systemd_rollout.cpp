@@ -55,7 +55,7 @@ std::optional<action::ControlUnits> SystemdPlatform::chooseRestart(const PairMem
     if (std::ranges::any_of(unit.installedPaths({}), isChanged, &std::pair<const std::string, std::string>::first))
         return action::ControlUnits{UnitVerb::Restart, {unit.key.name}};
     if (std::ranges::any_of(member->files, [&](const auto& file) { return isChanged(file.document.location.file); }))
-        return action::ControlUnits{UnitVerb::Reload, {unit.key.name}};
+        return action::ControlUnits{acceptsSignal(member) ? UnitVerb::Reload : UnitVerb::Restart, {unit.key.name}};
     return std::nullopt;
 }
 

@@ -1,8 +1,9 @@
 #include "pairing/systemd/systemd_sibling.h"
 
 #include "base/edit/annotated_line.h"
-#include "base/regex.h"
 #include "base/text.h"
+#include "deploy/paths.h"
+#include "deploy/sources/shell/words.h"
 #include "pairing/machine_paths.h"
 
 #include <algorithm>
@@ -22,58 +23,31 @@ CopiedValue refuseEntry(const UnitEntry& entry, const UnitCopy& copy)
     return refuseToCopy(copy.name, entry.key, entry.value.location);
 }
 
-/// Returns `text` with the first server's data folder, and the paths below it, moved to that of the second.
-std::string withSecondData(const std::string& text, const UnitCopy& copy)
+/// Moves the first server's data folder, and the paths below it, to that of the second.
+CopiedValue copyWritablePaths(const UnitEntry& entry, const UnitCopy& copy)
 {
-    auto words = splitAt(text, ' ');
-    for (std::string& word : words) {
-        const std::size_t start = word.find_first_not_of("-\"'");
-        if (start != std::string::npos &&
-            (word.substr(start, word.find_first_of("\"'", start) - start) + "/").starts_with(copy.firstData + "/"))
-            word.replace(start, copy.firstData.size(), copy.secondData);
+    std::vector<std::string> words;
+    for (const deploy::SourceValue& word : deploy::shell::splitWords(entry.value)) {
+        const std::size_t start = std::min(word.value.find('/'), word.value.size());
+        std::string path = word.value.substr(start);
+        if (isInFolder(copy.firstData, path))
+            path = deploy::resolvePath(copy.secondData, pathFrom(copy.firstData, path));
+        const std::string quote = path.contains(' ') ? "\"" : "";
+        words.push_back(quote + word.value.substr(0, start) + path + quote);
     }
     return joined(words, " ");
 }
 
-/// Adapts a command that runs before, beside or after the server. Only those that HA Lab understands are copied.
+/// Copies a command that runs before, beside or after the server only if it checks the configuration.
 CopiedValue copyHook(const UnitEntry& entry, const UnitCopy& copy)
 {
-    const std::string& command = entry.value.value;
-    const auto words = splitUnitCommand(command);
-    if (words.empty())
-        return command;
-    if (std::ranges::contains(words, ";"))
-        return refuseEntry(entry, copy);
-    const std::string program(fileNameOf(words.front()));
-    const auto hasArgument = [&](const auto& predicate) {
-        return std::any_of(words.begin() + 1, words.end(), predicate);
-    };
-    const auto namesMainProcess = [](const std::string& word) { return word == "$MAINPID" || word == "${MAINPID}"; };
-    const bool checksFiles = (program == "promtool" || program == "amtool") &&
-        hasArgument([](const std::string& word) { return word == "check" || word == "check-config"; });
-    if ((program == "kill" && hasArgument(namesMainProcess)) || checksFiles || program == "sleep" || program == "true")
-        return command;
-
-    const auto callsEndpoint = [&](const std::string& path) {
-        const auto isUrl = [&](const std::string& word) {
-            return word.find(":" + std::to_string(copy.webPort) + "/") != std::string::npos && word.ends_with(path);
-        };
-        return (program == "curl" || program == "wget") && hasArgument(isUrl);
-    };
-    const bool signalsByName = program == "pkill" || program == "killall";
-    if (entry.key == "ExecReload" && (callsEndpoint("/-/reload") || signalsByName))
-        return "/bin/kill -HUP $MAINPID";
-    if (entry.key == "ExecStop" && (callsEndpoint("/-/quit") || signalsByName)) // systemd sends SIGTERM anyway
-        return std::nullopt;
-
-    const auto isOutsideData = [&](const std::string& word) {
-        return !word.starts_with('-') && (!word.starts_with('/') || !isInFolder(copy.firstData, word));
-    };
-    const auto hasVariable = [](const std::string& word) { return word.find_first_of("$%") != std::string::npos; };
-    const bool preparesFolder = program == "mkdir" || program == "chown" || program == "chmod" ||
-        (program == "install" && std::ranges::contains(words, "-d"));
-    if (!hasArgument(hasVariable) && (preparesFolder || (program == "rm" && !hasArgument(isOutsideData))))
-        return withSecondData(command, copy);
+    const auto words = splitUnitCommand(entry.value.value);
+    const std::string start = words.size() < 2 ? "" : std::string(fileNameOf(words[0])) + " " + words[1];
+    if (words.empty() ||
+        ((start == "promtool check" || start == "amtool check-config") && !std::ranges::contains(words, ";")))
+        return entry.value.value;
+    if (entry.key == "ExecReload") // It may name the first server by its port or its program.
+        return copy.acceptsSignal ? std::optional("/bin/kill -HUP $MAINPID") : std::nullopt;
     return refuseAt(entry.value.location,
         I18n::tr("HA Lab cannot tell what this %1 would do to the first server if the second ran it. "
                  "Comment it out, make the pair, and then add it to each unit that needs it."),
@@ -106,7 +80,10 @@ CopiedValue adaptEntry(const UnitEntry& entry, const UnitCopy& copy)
     if (key == "Type")
         return value == "forking" || value == "dbus" ? refuseEntry(entry, copy) : value;
     if (key == "ReadWritePaths" || key == "ReadWriteDirectories")
-        return withSecondData(value, copy);
+        return copyWritablePaths(entry, copy);
+    if (key.ends_with("PathIsMountPoint")) // The second data folder would lie outside that disk.
+        return !copy.isOnSecondMachine && deploy::normalizePath(value) == copy.firstData ? refuseEntry(entry, copy)
+                                                                                         : value;
     // systemd removes or takes over these folders for each unit. Its credentials are not among the files.
     const bool needsOwnMachine =
         key == "RuntimeDirectory" || (key == "DynamicUser" && value != "no" && value != "false");
@@ -136,7 +113,7 @@ const CopyTable& unitCopyRules()
         {"Unit", Copy,
             "After Assert* Before Condition* DefaultDependencies Description Documentation OnFailure RequiresMountsFor "
             "StartLimitBurst StartLimitInterval StartLimitIntervalSec Wants WantsMountsFor X-*"},
-        {"Unit", Adapt, "BindsTo PartOf Requires Requisite"},
+        {"Unit", Adapt, "AssertPathIsMountPoint BindsTo ConditionPathIsMountPoint PartOf Requires Requisite"},
         {"Unit", Refuse,
             "AssertHost AssertMachineID ConditionHost Conflicts FailureAction JoinsNamespaceOf PropagatesReloadTo "
             "PropagatesStopTo StartLimitAction SuccessAction"},
@@ -159,7 +136,8 @@ const CopyTable& unitCopyRules()
             "BindPaths BindReadOnlyPaths BusName FailureAction IPAddressAllow IPAddressDeny NetworkNamespacePath "
             "PrivateNetwork RootDirectory RootImage SocketBindAllow SocketBindDeny Sockets StartLimitAction"},
         {"Install", Copy, "WantedBy X-*"},
-        {"Install", LeaveOut, "Alias Also RequiredBy"},
+        {"Install", LeaveOut, "Alias Also"},
+        {"Install", Refuse, "RequiredBy"},
     };
     return table;
 }

@@ -16,7 +16,7 @@ const CopyTable& unitCopyRules();
 /// What the copy of a unit must know in order to leave the first server alone.
 struct UnitCopy {
     std::string name; ///< The name of the first unit.
-    std::uint16_t webPort = 0;
+    bool acceptsSignal = false;
     std::string firstData, secondData;
     std::set<std::string> serverUnits; ///< The units of the first servers, such as "alertmanager.service".
     bool isOnSecondMachine = false;

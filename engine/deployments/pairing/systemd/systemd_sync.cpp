@@ -87,9 +87,8 @@ std::vector<PathUse> SystemdPlatform::listPathUses() const
         const ServerUnit unit = unitOf(member);
         for (const auto& entry : unit.entries)
             std::ranges::move(splitUnitCommand(entry.value.value), std::inserter(needed, needed.end()));
-        for (const auto& paths : {listConfigurationPaths(member), listStartupPaths(member)})
-            for (const std::string& path : paths)
-                needed.insert(unit.resolve(path));
+        for (const std::string& path : listReadPaths(member))
+            out.push_back({*needed.insert(unit.resolve(path)).first, PathUse::Role::Configuration, unit.key.name});
         if (!member.isOnSecondMachine)
             out.push_back({unit.dataFolderOf(member), member.isNew ? PathUse::Role::NewData : PathUse::Role::Data,
                 unit.key.name});
@@ -141,11 +140,10 @@ Result<MachineSync> SystemdPlatform::describeSync()
     for (const PairMember& member : draft().members()) {
         const ServerUnit unit = unitOf(member);
         SyncedServer server = describeSyncedServer(member, unit.key.name);
-        for (std::string& path : server.configurations) {
+        for (std::string& path : server.configurations)
             path = unit.resolve(path);
-            if (member.isOnSecondMachine) // so that checkCopies() sees it
-                out.paths.insert({PathKind::ServerFile, path});
-        }
+        if (const deploy::ServerFile* main = deploy::configurationFile(*member.server))
+            server.ownFolder = pathFrom(out.folder, folderOf(main->document.location.file));
         server.workingFolder = unit.resolve(".");
         server.user = unit.user();
         server.tool = findTool(unit, server);

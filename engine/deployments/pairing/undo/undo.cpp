@@ -111,6 +111,12 @@ Status addWayBack(const deploy::DeploymentInput& input, deploy::DeploymentInput&
         draft.write(file, text, {});
     draft.reread();
     HALAB_TRY(checkForLeftovers(draft, selected->deployment, oldErrors));
+    if (hasBoth) { // The heartbeat's is the only receiver that a pair adds.
+        const auto& paired = draft.first(ServerKind::Alertmanager)->alertmanager;
+        const auto& single = selected->deployment.serversOfKind(ServerKind::Alertmanager).front()->alertmanager;
+        if (paired && single && paired->receivers.size() > single->receivers.size())
+            draft.warn(I18n::tr("The heartbeat stops, so its service will page. Pause or delete that check first."));
+    }
     auto steps = platform ? describeUndoSteps(**platform) : std::vector<RolloutStep>();
     if (steps.empty())
         steps = {{.text = I18n::tr("Deploy the changed files. Remove the servers that they no longer have.")}};

@@ -205,6 +205,17 @@ private Q_SLOTS:
         QCOMPARE(findChangedPaths(m_machines->snapshot("second"), before), "");
     }
 
+    void syncNamesAnEditThatIsNotInstalled()
+    {
+        install("units", 1, true);
+        QCOMPARE(runSteps(changeFiles(false)), "");
+        m_machines->write("first", m_stack.configurationInFolder + "/rules/mine.yml", "groups: []\n");
+        QVERIFY(runScript("sync").contains("rules/mine.yml differs from"));
+        QCOMPARE(runScript("sync --installed"), "");
+        m_machines->write("first", m_stack.configuration + "/rules/mine.yml", "groups: []\n");
+        QCOMPARE(runScript("sync"), "");
+    }
+
     void stopsAtDataFolderInUse()
     {
         install("units", 1, false);

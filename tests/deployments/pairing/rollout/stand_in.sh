@@ -17,6 +17,7 @@ print_metrics() {
     echo "x_config_last_reload_success_timestamp_seconds $(cat "$state/loads" 2>/dev/null || echo 1)"
     echo 'x_build_info{version="1"} 1'
     echo 'alertmanager_cluster_members 2'
+    echo '{"data":{"yaml":"global: {}"}}'
 }
 
 start_unit() {

@@ -92,7 +92,7 @@ public:
             const std::string flag = program == "prometheus" ? " --storage.tsdb.path=" : " --storage.path=";
             const std::string unit = "[Service]\nUser=monitor\n" + choose({"", "Group=scrapers\n"}) +
                 choose({"", "WorkingDirectory=" + root + data + "\n"}) +
-                choose({"", "ExecStartPre=/bin/rm -f " + root + data + "/lock\n",
+                choose({"", "ExecReload=/bin/kill -HUP $MAINPID\n",
                     "ExecStartPre=" + root + home + "/promtool check config\n"}) +
                 "ExecStart=" + choose({"", "/usr/bin/nice "}) + root + home + "/" + program + " --config.file=" + root +
                 home + "/" + program + ".yml" + flag + root + data + "\n[Install]\nWantedBy=multi-user.target\n";

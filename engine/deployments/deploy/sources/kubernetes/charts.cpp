@@ -87,6 +87,7 @@ HelmRelease subchartRelease(HelmRelease release, const Subchart& subchart)
 {
     release.chart = subchart.chart;
     release.version = subchart.version;
+    release.repository = subchart.repository;
     for (ValuesLayer& layer : release.layers)
         layer.values = yaml::Node(mapOrEmpty(layer.values, subchart.valuesKey));
     std::erase_if(release.layers, [](const ValuesLayer& layer) { return layer.values.isNull(); });
@@ -155,15 +156,20 @@ void installSingleChart(HelmRelease release, ManifestCluster& cluster, std::vect
     const std::string requestedChart(fileNameOf(release.chart));
     release.chart = chartOfRelease(release);
     const bool isStack = release.chart == supportedCharts.front();
-    const bool isBitnami = !release.chart.empty() && !isStack &&
-        std::ranges::any_of(release.layers, [](const ValuesLayer& layer) { return areBitnamiValues(&layer.values); });
-    if (isBitnami || (!isStack && std::ranges::find(unsupportedCharts, requestedChart) != unsupportedCharts.end()))
+    // Other makers use the names of the two small charts, too.
+    const bool isOfOtherMaker = !release.chart.empty() && !isStack &&
+        (release.repository.empty() ? std::ranges::any_of(release.layers,
+                                          [](const ValuesLayer& layer) { return areBitnamiValues(&layer.values); })
+                                    : !release.repository.contains("prometheus-community"));
+    const std::string maker =
+        release.repository.empty() ? "bitnami" : std::string(fileNameOf(normalizePath(release.repository)));
+    if (isOfOtherMaker || (!isStack && std::ranges::contains(unsupportedCharts, requestedChart)))
         cluster.gaps.push_back({.reason = Gap::Reason::Skipped,
             .location = release.location,
             .text = formatText(I18n::tr("HA Lab does not know the chart %1. To check its Prometheus or Alertmanager, "
                                         "render it with helm template."),
-                {(isBitnami ? "bitnami/" + release.chart : requestedChart)})});
-    if (release.chart.empty() || isBitnami)
+                {(isOfOtherMaker ? maker + "/" + release.chart : requestedChart)})});
+    if (release.chart.empty() || isOfOtherMaker)
         return;
     if (release.name.empty())
         release.name = release.chart;

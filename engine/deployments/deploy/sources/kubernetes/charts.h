@@ -19,6 +19,7 @@ struct ValuesLayer {
 struct Subchart {
     /// The subchart's name, the key of its values within the parent chart's values, and its version.
     std::string chart, valuesKey, version;
+    std::string repository = {};
 };
 
 /// A chart with the values that it is installed with.
@@ -40,6 +41,7 @@ struct HelmRelease {
     /// might override the defaults.
     bool areDefaultsKnown = true;
     std::string version = {}; ///< The chart version as written; empty means the latest.
+    std::string repository = {}; ///< Its URL, or else its local name. Empty if no file names it.
     std::string chartFile = {}; ///< The path of Chart.yaml, if the chart is among the input files.
     /// Flags such as "--set=a[0]=b" that are not in `layers`, so that only the real Helm applies them.
     std::vector<SourceValue> unappliedSettings = {};

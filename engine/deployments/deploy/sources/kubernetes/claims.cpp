@@ -89,6 +89,17 @@ double capacityOf(const Manifest* volume)
     return parseQuantity(memberText(memberAt(volume->root.get(), "spec.capacity"), "storage")).value_or(0);
 }
 
+/// Returns the only node from which `volume` can be used, or an empty string.
+std::string nodeOfVolume(const Manifest& volume)
+{
+    const auto& terms = itemsOf(memberAt(volume.root.get(), "spec.nodeAffinity.required.nodeSelectorTerms"));
+    for (const yaml::Node& expression : itemsOf(terms.size() == 1 ? &terms.front() : nullptr, "matchExpressions"))
+        if (const auto& values = itemsOf(&expression, "values"); values.size() == 1 &&
+            memberText(&expression, "key") == "kubernetes.io/hostname" && memberText(&expression, "operator") == "In")
+            return values.front().scalar;
+    return {};
+}
+
 bool fitsVolume(const VolumeClaim& claim, const Manifest& volume)
 {
     const yaml::Node* spec = memberOf(volume.root.get(), "spec");
@@ -98,7 +109,8 @@ bool fitsVolume(const VolumeClaim& claim, const Manifest& volume)
         return std::ranges::count(itemsOf(spec, "accessModes"), mode.scalar, &yaml::Node::scalar) > 0;
     };
     const auto size = parseQuantity(memberText(memberAt(claim.spec, "resources.requests"), "storage"));
-    return memberText(spec, "storageClassName") == claim.className() && size.value_or(0) <= capacityOf(&volume) &&
+    return (memberText(spec, "volumeMode") == "Block") == (memberText(claim.spec, "volumeMode") == "Block") &&
+        memberText(spec, "storageClassName") == claim.className() && size.value_or(0) <= capacityOf(&volume) &&
         std::ranges::all_of(itemsOf(claim.spec, "accessModes"), isOffered) &&
         (!claim.hasSelector() || selects(memberOf(claim.spec, "selector"), volume.labels) != Tristate::No);
 }
@@ -166,14 +178,25 @@ void bindClaims(const ClusterContext& site, const std::vector<WorkloadOfPods>& w
         return;
     std::ranges::stable_sort(volumes, {}, capacityOf);
     std::set<std::string> taken;
+    std::set<std::pair<ServerKind, std::string>> usedNodes; // replicas prefer volumes on other nodes
     for (VolumeClaim& claim : claims) {
         if (!claim.volumeName().empty()) {
             claim.isBound = taken.insert(claim.volumeName()).second;
             continue;
         }
+        const ServerKind kind = claim.server == nullptr ? ServerKind::Other : claim.server->kind;
+        const Manifest* chosen = nullptr;
+        const auto isOnUsedNode = [&](const Manifest* volume) {
+            return usedNodes.contains({kind, nodeOfVolume(*volume)});
+        };
         for (const Manifest* volume : volumes)
-            if (!claim.isBound && fitsVolume(claim, *volume))
-                claim.isBound = taken.insert(volume->name).second;
+            if ((chosen == nullptr || (isOnUsedNode(chosen) && !isOnUsedNode(volume))) &&
+                !taken.contains(volume->name) && fitsVolume(claim, *volume))
+                chosen = volume;
+        claim.isBound = chosen != nullptr && taken.insert(chosen->name).second;
+        if (const std::string node = claim.isBound ? nodeOfVolume(*chosen) : "";
+            !node.empty() && claim.workload != nullptr)
+            usedNodes.emplace(kind, claim.workload->volumeNodeByPod[claim.server->name] = node);
     }
     for (const VolumeClaim& claim : claims) {
         if (claim.workload == nullptr)

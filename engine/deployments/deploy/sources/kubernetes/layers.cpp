@@ -135,7 +135,8 @@ std::vector<Subchart> readSubcharts(DeploymentInput& input, const std::string& f
         if (!chartName.empty())
             out.push_back({.chart = chartName,
                 .valuesKey = alias.empty() ? chartName : alias,
-                .version = memberText(&item, "version")});
+                .version = memberText(&item, "version"),
+                .repository = memberText(&item, "repository")});
     }
     return out;
 }

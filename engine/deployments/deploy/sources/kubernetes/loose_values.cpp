@@ -42,6 +42,8 @@ void setChart(DeploymentInput& input, HelmRelease& release, const std::string& f
         loadLocalChart(input, release, folderOf(chartFile));
     if (chart.known && (chartFile.empty() || !supportedChartName(chart.value).empty()))
         release.chart = chart.value;
+    if (chart.known && chartFile.empty() && !chart.value.starts_with('.'))
+        release.repository = folderOf(chart.value);
 }
 
 /// Applies the --set flags of `command` in Helm's order of precedence.
@@ -95,7 +97,13 @@ void addUnknownFlagGaps(const shell::ShellCommand& command, HelmRelease& release
 
 void addReleasesOfScripts(DeploymentInput& input, std::vector<HelmRelease>& out)
 {
-    for (const shell::ShellCommand& command : findScriptCommands(input, "helm")) {
+    const auto commands = findScriptCommands(input, "helm");
+    std::map<std::string, std::string> urlByRepository;
+    for (const shell::ShellCommand& command : commands)
+        if (const auto words = positionalHelmArguments(command);
+            words.size() > 3 && words[0].value == "repo" && words[3].known)
+            urlByRepository[words[2].value] = words[3].value;
+    for (const shell::ShellCommand& command : commands) {
         const auto arguments = positionalHelmArguments(command);
         if (arguments.size() < 3 || (arguments[0].value != "install" && arguments[0].value != "upgrade"))
             continue;
@@ -112,6 +120,8 @@ void addReleasesOfScripts(DeploymentInput& input, std::vector<HelmRelease>& out)
         release.nameSpace = lastOptionValue({"-n", "--namespace"});
         release.version = lastOptionValue({"--version"});
         setChart(input, release, command.folder, arguments[2]);
+        if (const std::string url = lastOptionValue({"--repo"}) + urlByRepository[release.repository]; !url.empty())
+            release.repository = url;
         if (std::ranges::find(command.words, "--reuse-values", &SourceValue::value) != command.words.end())
             addLayer(release, documentOf(input, {}), "--reuse-values");
         for (const SourceValue& file : files)
@@ -131,6 +141,9 @@ void addReleaseOfHelmfile(
     release.nameSpace = memberText(&item, "namespace");
     release.version = memberText(&item, "version");
     setChart(input, release, folderOf(file), scalarOf(memberOf(&item, "chart"), file));
+    for (const auto& repository : itemsOf(document.root.get(), "repositories"))
+        if (memberText(&repository, "name") == release.repository)
+            release.repository = memberText(&repository, "url");
     for (const auto* key : {"values", "secrets"})
         for (const auto& values : itemsOf(memberOf(&item, key))) {
             if (values.kind == yaml::Node::Kind::Map)

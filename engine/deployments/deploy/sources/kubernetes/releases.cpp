@@ -50,6 +50,11 @@ HelmRelease readFluxRelease(const ManifestCluster& cluster, const Manifest& mani
     HelmRelease out = makeHelmRelease(manifest,
         chart != nullptr ? memberText(chart, "chart") : memberText(memberOf(spec, "chartRef"), "name"),
         memberText(chart, "version"), releaseName, target);
+    const auto* reference = chart != nullptr ? memberOf(chart, "sourceRef") : memberOf(spec, "chartRef");
+    out.repository = memberText(reference, "name");
+    for (const Manifest& object : cluster.objects)
+        if (object.kind == memberText(reference, "kind") && object.name == memberText(reference, "name"))
+            out.repository = memberText(memberOf(object.root.get(), "spec"), "url");
     std::vector<std::pair<std::string, SourceValue>> settings; // these have the highest precedence
     for (const auto& item : itemsOf(memberOf(spec, "valuesFrom"))) {
         const std::string kind = memberText(&item, "kind"), name = memberText(&item, "name");
@@ -83,6 +88,8 @@ HelmRelease readArgoRelease(DeploymentInput& input, const Manifest& manifest, co
     const auto* helm = memberOf(&source, "helm");
     HelmRelease out = makeHelmRelease(manifest, memberText(&source, "chart"), memberText(&source, "targetRevision"),
         memberText(helm, "releaseName"), memberText(memberAt(manifest.root.get(), "spec.destination"), "namespace"));
+    if (!out.chart.empty())
+        out.repository = memberText(&source, "repoURL");
     // Paths are relative to the repository root, which is some parent folder.
     const std::string folder = memberText(&source, "path");
     if (const auto chartFile = findFileUpwards(input, folderOf(file), resolvePath(folder, "Chart.yaml"));
@@ -120,6 +127,7 @@ std::vector<HelmRelease> releasesOf(DeploymentInput& input, const ManifestCluste
     } else if (manifest.kind == "HelmChart" && manifest.group == "helm.cattle.io") {
         out.push_back(makeHelmRelease(
             manifest, memberText(spec, "chart"), memberText(spec, "version"), {}, memberText(spec, "targetNamespace")));
+        out.back().repository = memberText(spec, "repo") + folderOf(out.back().chart);
         addInlineValues(out.back(), manifest, memberOf(spec, "valuesContent"));
         if (const auto* settings = memberOf(spec, "set"))
             for (const auto& [key, value] : settings->members)
@@ -127,6 +135,7 @@ std::vector<HelmRelease> releasesOf(DeploymentInput& input, const ManifestCluste
     } else if (manifest.kind == kustomizeChartKind) {
         out.push_back(
             makeHelmRelease(manifest, manifest.name, memberText(root, "version"), memberText(root, "releaseName"), {}));
+        out.back().repository = memberText(root, "repo");
         // valuesInline is merged into valuesFile, and additionalValuesFiles win over both.
         auto file = manifest.files.begin();
         const auto addNextFile = [&] {

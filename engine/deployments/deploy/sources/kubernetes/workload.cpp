@@ -217,6 +217,8 @@ DeployedServer makePodServer(const ClusterContext& site, const Manifest& manifes
     // The entrypoint of a custom image may add flags.
     const bool runsProgramDirectly =
         out.receivesFlagsDirectly && (command.hasEntrypoint || hasDirectEntrypoint(image.value));
+    out.isMainProcess = runsProgramDirectly && beginsWithServer(command.words) &&
+        memberText(&pod, "shareProcessNamespace") != "true" && memberText(&pod, "hostPID") != "true";
     out.areFlagsKnown = runsProgramDirectly && areAllFlagsKnown(command.words);
     addStartupGaps(out, command.hasEntrypoint);
     out.environment = environment.variables;

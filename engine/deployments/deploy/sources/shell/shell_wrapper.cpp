@@ -27,11 +27,15 @@ std::vector<SourceValue> unwrapShellCommand(std::vector<SourceValue> command)
     if (!isShellInvocation(command))
         return command;
     const SourceValue& script = command[2];
-    std::vector<SourceValue> out;
+    std::vector<SourceValue> out, last;
     readScript({{script.location.file, script.value}}, script.location.file, [&](const ShellCommand& inner) {
         if (out.empty() && detectServerKind({}, inner.words) != ServerKind::Other)
             out = inner.words;
+        last = inner.words;
     });
+    if (const auto program = last.empty() ? "" : fileNameOf(last.front().value);
+        out.empty() && (program == "promtool" || program == "amtool"))
+        out = last;
     for (SourceValue& word : out)
         word.location = script.location; // script lines are not file lines
     return out.empty() ? std::move(command) : std::move(out);

@@ -8,8 +8,8 @@
 
 namespace halab::deploy::shell {
 
-/// Returns the Prometheus or Alertmanager command line inside an `sh -c` command. Returns `command` unchanged if it is
-/// not a shell invocation or starts neither server.
+/// Returns the Prometheus or Alertmanager command line inside an `sh -c` command. If the script starts neither server,
+/// but ends with promtool or amtool, returns that command line. Otherwise returns `command` unchanged.
 std::vector<SourceValue> unwrapShellCommand(std::vector<SourceValue> command);
 
 } // namespace halab::deploy::shell
