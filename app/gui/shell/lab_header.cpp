@@ -370,7 +370,7 @@ void LabHeader::updateLayout()
 void LabHeader::updateVisibility()
 {
     // Page widths in em from which the additional controls fit. The menus have the same commands.
-    constexpr int timeControlsWidthMin = 92, allControlsWidthMin = 104, titleAndTimeWidth = 30;
+    constexpr int timeControlsWidthMin = 92, allControlsWidthMin = 104, titleAndTimeWidth = 30, narrowTitleWidth = 17;
     const int width = parentWidget()->width() / Theme::letter();
     clock()->setVisible(m_details->isChecked() && width >= timeControlsWidthMin);
     m_time->setVisible(m_isExercise && !clock()->isHidden());
@@ -384,7 +384,7 @@ void LabHeader::updateVisibility()
     m_worldBadge->setVisible(!m_isSmall && !m_calmStage && m_isExercise);
     if (m_commandBar)
         m_commandBar->setRoom(
-            (width - (isNarrow(*parentWidget()) ? titleAndTimeWidth / 2 : titleAndTimeWidth)) * Theme::letter());
+            (width - (isNarrow(*parentWidget()) ? narrowTitleWidth : titleAndTimeWidth)) * Theme::letter());
     m_details->setVisible(m_isExercise && !m_hasOpenIncident && !m_calmStage && !isNarrow(*parentWidget()));
     m_everything->setVisible(m_calmStage && !isNarrow(*parentWidget()));
     if (m_steps)

@@ -16,6 +16,7 @@
 #include "gui/shell/clusters/cluster_tools.h"
 #include "gui/shell/clusters/side_panel.h"
 #include "gui/shell/menus/node_commands.h"
+#include "gui/workspace/panes/bottom_pane.h"
 #include "pairing/pair_inputs.h"
 #include "support/company_design.h"
 #include "support/registry.h"
@@ -73,7 +74,9 @@ class SidePanelTest : public QObject {
         open(emptyCluster());
         for (const lab::DesignEdit& edit : test::companyDesignEdits())
             tools().editing().request(edit);
-        QVERIFY(showsCard("heartbeat") && showsReceivers("heartbeat on-call team"));
+        QVERIFY(showsCard("heartbeat"));
+        m_student->click(m_lab->page().bottomPane()->tabs()->button("routing"));
+        QVERIFY(showsReceivers("heartbeat on-call team"));
     }
 
     bool showsReceivers(const QString& expected)
@@ -171,11 +174,12 @@ private Q_SLOTS:
     void firedAlertArrivesWhileAServerIsDown()
     {
         openCompanyDesign();
-        QVERIFY(view().width() * view().height() * 2 >= 1366 * 768);
         PairList& list = tools().following().list();
         const auto follows = [&](const char* rule) {
             return tools().following().way() != nullptr && tools().following().way()->title == rule;
         };
+        m_student->click(m_student->find("verdictDetails"));
+        QVERIFY(m_student->waitFor([&] { return list.isVisible() && list.count() > 3; }));
         list.setFocus();
         for (int i = 0; i < list.count() && !follows("ShopDown"); ++i)
             m_student->key(Qt::Key_Down);
@@ -187,7 +191,7 @@ private Q_SLOTS:
         m_lab->page().nodeCommands()->perform(
             {.fault = "kill", .node = "alertmanager-1", .otherNode = {}, .machineOrZone = {}});
         m_student->click(m_student->find("fireWay"));
-        QVERIFY(m_student->waitFor([&] { return view().snapshot()->node("on-call")->notificationsFiring > 0; }));
+        QVERIFY(m_student->hurryUntil([&] { return view().snapshot()->node("on-call")->notificationsFiring > 0; }));
         QCOMPARE(view().snapshot()->node("team")->notificationsFiring, 0);
         m_student->click(m_student->find("fireWay"));
         QVERIFY(m_student->waitFor([&] { return view().snapshot()->manualAlerts.empty(); }));
@@ -217,6 +221,8 @@ private Q_SLOTS:
         open(clusterFromCounts({.prometheus = 8, .alertmanagers = 9, .machines = 9, .zones = 3}));
         QVERIFY(showsCard("alertmanager-9"));
         m_student->rest();
+        m_lab->pictures("design-large");
+        QVERIFY(view().width() * view().height() * 2 >= m_lab->window().width() * m_lab->window().height());
         QCOMPARE(std::ranges::count(view().plan().nodes, lab::NodeKind::Alertmanager, &lab::NodeView::kind), 3);
         QVERIFY(view().scale() * QFontInfo(view().cardStyle().nameFont()).pixelSize() >= 11);
         for (const auto& node : view().plan().nodes)

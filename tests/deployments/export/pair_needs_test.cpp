@@ -83,15 +83,15 @@ const Replacements::value_type hastyGroups{"group_interval: 20s", "group_interva
     oldRoute{R"(matchers: ['alertname =~ "Flood|Fog"'])", "match: {alertname: Fog}"};
 
 const std::vector<PairNeedCase> pairNeedCases{
-    {"short interval", "compose", {hastyGroups}, waitsLessThanGroupInterval, "--cluster.peer-timeout=5s"},
+    {"short interval", "compose", {hastyGroups}, waitsLessThanGroupInterval, "group_interval: 30s"},
     {"interval equals the wait", "units", {{"group_interval: 20s", "group_interval: 15s"}}, waitsLessThanGroupInterval,
-        "--cluster.peer-timeout=10s"},
+        "group_interval: 30s"},
     {"interval of a child route", "statefulsets", {{"repeat_interval: 30s", "group_interval: 12s"}},
-        waitsLessThanGroupInterval, "--cluster.peer-timeout=6s"},
-    {"interval too short for any timeout", "compose", {{"group_interval: 20s", "group_interval: 1s"}},
         waitsLessThanGroupInterval, "group_interval: 30s"},
-    {"short interval, operator", "operator", {hastyGroups}, waitsLessThanGroupInterval, "clusterPeerTimeout: 5s"},
-    {"short interval, chart", "chart", {hastyGroups}, waitsLessThanGroupInterval, "clusterPeerTimeout: 5s"},
+    {"interval of one second", "compose", {{"group_interval: 20s", "group_interval: 1s"}}, waitsLessThanGroupInterval,
+        "group_interval: 30s"},
+    {"short interval, operator", "operator", {hastyGroups}, waitsLessThanGroupInterval, "group_interval: 30s"},
+    {"short interval, chart", "chart", {hastyGroups}, waitsLessThanGroupInterval, "group_interval: 30s"},
     {"release without matchers", "compose", {{"v0.33.1", "v0.21.0"}, oldRoute}, routesSuitRelease,
         "match: {alertname: Watchdog}"},
     {"release with matchers", "compose", {{"v0.33.1", "v0.22.0"}, oldRoute}, routesSuitRelease, "matchers: "},

@@ -206,7 +206,7 @@ const std::vector<ChangeCase> refusalCases{
     {"hook of a service", "compose", 1, {addToPrometheus("post_start: [{command: ./register}]")},
         {"compose.yaml:9: ", "post_start"}},
     {"unknown key of a unit", "units", 2, {addToUnits("WarpDrive=yes")},
-        {"service:3: HA Lab does not know “WarpDrive”"}},
+        {"service:3: HA Lab does not know “Service.WarpDrive”"}},
     {"unknown hook", "units", 2, {addToUnits("ExecStopPost=/opt/leave-balancer")}, {"service:3: ", "ExecStopPost"}},
     {"hook that deletes elsewhere", "units", 1,
         {addToUnits("ExecStartPre=/bin/rm -rf /srv/alertmanager/../prometheus")}, {"service:3: "}},

@@ -58,12 +58,18 @@ PodEdit addObject(const std::string& kind, const std::string& metadata, const st
             "\nmetadata: {" + metadata + "}\nspec: {" + spec + "}\n"};
 }
 
-PodEdit addDisks(int count)
+/// If `nodes` is not empty, each of its letters names the node of one disk.
+PodEdit addDisks(int count, const std::string& nodes = {})
 {
     std::string text;
     for (int i = 0; i < count; ++i)
         text += "---\napiVersion: v1\nkind: PersistentVolume\nmetadata: {name: disk-" + std::to_string(i) +
-            "}\nspec: {storageClassName: manual, capacity: {storage: 5Gi}, accessModes: [ReadWriteOnce]}\n";
+            "}\nspec: {storageClassName: manual, capacity: {storage: 5Gi}, accessModes: [ReadWriteOnce]" +
+            (nodes.empty() ? ""
+                           : ", nodeAffinity: {required: {nodeSelectorTerms: [{matchExpressions: [{key: "
+                             "kubernetes.io/hostname, operator: In, values: [worker-" +
+                        nodes.substr(std::size_t(i), 1) + "]}]}]}}") +
+            "}\n";
     return {"+disks.yaml", text};
 }
 
@@ -88,6 +94,8 @@ const PodEdit noNamespace{"  namespace: harbour\n", ""};
 const PodEdit samplesInPod{"persistentVolumeClaim: {claimName: prometheus}", "emptyDir: {}"};
 
 const std::vector<PodCase> patchedPods{
+    {"local volumes on two nodes", "statefulsets", {addToTemplates("storageClassName: manual"), addDisks(4, "aabb")},
+        {"replicas: 2"}},
     {"enough hand-made volumes", "statefulsets", {addToTemplates("storageClassName: manual"), addDisks(4)},
         {"!hand-made"}},
     {"volumes outside the files", "statefulsets", {addToTemplates("storageClassName: ''")},
@@ -182,6 +190,8 @@ const std::vector<PodCase> refusedPods{
         {"application.yaml:14", "Replace volumeName"}},
     {"too few volumes", "statefulsets", {addToTemplates("storageClassName: manual"), addDisks(3)},
         {"No PersistentVolume"}},
+    {"volumes on one node", "statefulsets", {addToTemplates("storageClassName: manual"), addDisks(4, "aaaa")},
+        {"worker-a"}},
     {"no volume for a copy", "deployments",
         {{"  accessModes:", "  storageClassName: manual\n  accessModes:"}, addDisks(2)}, {"No PersistentVolume"}},
     {"partition", "statefulsets", {addToWorkloads("updateStrategy: {rollingUpdate: {partition: 1}}")},

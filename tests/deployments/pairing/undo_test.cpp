@@ -94,6 +94,8 @@ private Q_SLOTS:
         const auto result = pairing::planUndo(deploy::readDeployment(files), {});
         QCOMPARE(result.problem, "");
         QVERIFY(!result.rollout.empty());
+        QCOMPARE(joined(result.warnings).contains("heartbeat stops"),
+            std::ranges::any_of(files, [](const auto& file) { return file.second.contains("heartbeat-url"); }));
         QVERIFY(files.at(".halab-pair").find("Zk39") == std::string::npos);
         const auto restored = applyPairResult(files, result);
         QVERIFY2(restored == expected, printTexts(restored).c_str());

@@ -102,6 +102,7 @@ const std::vector<VerdictCase> verdictCases{
     {"only Alertmanager", "compose", {{"up == 0", "cranes == 0"}}, PairVerdict::TriedPatch,
         {"alertmanager-2:", "Prometheus runs only once", "!prometheus-2", "!PrometheusDown"},
         {.kinds = {deploy::ServerKind::Alertmanager}}},
+    {"units get a certain verdict", "units", {}, PairVerdict::TriedPatch, {"# halab: configuration in ../prometheus"}},
     {"Loki's ruler", "compose", {{"+loki.yml", "ruler:\n  alertmanager_url: http://alertmanager:9093\n"}},
         PairVerdict::Patch, {"loki.yml:2 sends alerts to only one Alertmanager"}},
     {"Thanos ruler", "compose",
@@ -157,6 +158,7 @@ private Q_SLOTS:
         QVERIFY2(unmet.empty(), unmet.c_str());
         if (!isPatch)
             return;
+        QVERIFY(row.input != "units" || !joined(result.assumptions).contains("HA Lab assumes"));
         const auto again = pairing::planPair(deploy::readDeployment(withChanges(files, result.files)), row.options);
         QVERIFY2(again.problem.empty() && again.files.empty(), printPair(again).c_str());
     }

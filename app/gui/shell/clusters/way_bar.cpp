@@ -42,12 +42,12 @@ WayBar::WayBar(QWidget* parent)
     texts->setSpacing(1);
     texts->addLayout(heading);
     texts->addWidget(m_sentence);
-    row->setContentsMargins(14, 6, 12, 4);
+    row->setContentsMargins(14, 4, 12, 2);
     row->addLayout(texts, 1);
     for (auto* button : {m_verdictButton, m_settingsButton, m_fireButton})
         row->addWidget(button);
     auto* outer = new QHBoxLayout(this);
-    outer->setContentsMargins(12, 0, 12, 8);
+    outer->setContentsMargins(12, 0, 12, 5);
     outer->addWidget(card);
     connect(m_verdictButton, &QPushButton::clicked, this, &WayBar::verdictRequested);
     connect(m_settingsButton, &QPushButton::clicked, this, &WayBar::settingsRequested);

@@ -177,7 +177,10 @@ private:
                 .location = container.location,
                 .text = formatText(I18n::tr("HA Lab assumes that it runs on the same machine as what %1 starts."),
                     {other->location.file})});
-        deployment.servers.push_back(makeServer(m_input, container));
+        DeployedServer server = makeServer(m_input, container);
+        if (server.kind != detectServerKind(server.image, {}) && server.kind == ServerKind::Other)
+            return; // It only runs a tool from the image of a server.
+        deployment.servers.push_back(std::move(server));
         // An unresolved variable in the name means that any number of these containers may run.
         if (container.name.find("${") != std::string::npos)
             markReplicaCountUnknown(deployment, deployment.servers.back());

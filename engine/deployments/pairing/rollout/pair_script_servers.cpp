@@ -211,7 +211,7 @@ compare_servers() {
 
 # Prints one counter of the second Alertmanager, for the integrations that are tested.
 count() { metric_sum "$alertmanager" "alertmanager_($1)[{].*integration=\"($types)\""; }
-query_alerts() { run_amtool --alertmanager.url="http://$(address_of "$alertmanager")" alert query --quiet "$@"; }
+query_alerts() { run_amtool --alertmanager.url="http://$(address_of "$alertmanager")" alert query "$@" | tail -n +2; }
 
 # try_receiver NAME TYPES EARLIEST LATEST LABEL=VALUE...: only this Alertmanager gets the alert, so only it can deliver it.
 # Its counters tell types of integrations apart, but not receivers. So each request of these types must have ended.
@@ -231,7 +231,7 @@ try_receiver() {
     requests=$(($(count notification_requests_total) - ended)) notifications=$(($(count notifications_total) - begun))
     [ "$(count "$failures")" = "$failed" ] || fail "The second Alertmanager could not deliver a notification. Its log says why."
     if [ "$notifications" -gt 0 ] && [ "$requests" -ge "$notifications" ]; then
-      echo "Its $notifications notifications were all accepted. Check that the test reached $receiver."
+      echo "Each notification was accepted ($notifications). Check that the test reached $receiver."
       return 0
     fi
     sleep 5
