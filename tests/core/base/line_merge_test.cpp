@@ -6,7 +6,10 @@
 
 #include <QTest>
 
+#include <algorithm>
+#include <map>
 #include <random>
+#include <set>
 
 using namespace halab;
 

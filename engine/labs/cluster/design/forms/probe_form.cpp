@@ -123,7 +123,7 @@ Status writeProbe(ClusterDesign& design, NodeSpec* server, const FormChange& cha
         deploy::findExporterOfPort(values.at(proberField)) == deploy::findExporter(proberId)
         ? std::string()
         : std::string(deploy::exporterLabel) + ": " + proberId;
-    HALAB_TRY(editNodeConfig(*server, [&](edit::YamlEditor& file) -> Status {
+    const Status written = editNodeConfig(*server, [&](edit::YamlEditor& file) -> Status {
         if (change.isNew())
             return appendListItem(file, {"scrape_configs"}, formatProbeJob(values, exporterLabel));
         const auto job = findJobNamed(file.root(), change.name);
@@ -136,8 +136,8 @@ Status writeProbe(ClusterDesign& design, NodeSpec* server, const FormChange& cha
         if (change.changes(proberField))
             HALAB_TRY(writeProberAddress(file, *job, values.at(proberField)));
         return writeTargetGroups(file, *job, change, exporterLabel);
-    }));
-    return writeRuleChoice(design, *server, proberId, change);
+    });
+    return written ? writeRuleChoice(design, *server, proberId, change) : written;
 }
 
 } // namespace
