@@ -252,7 +252,8 @@ private Q_SLOTS:
         QTest::newRow("kustomize key") << Files{{"a.yaml", server},
                                               {"kustomization.yaml", "resources: [a.yaml]\nopenapi: {}\n"}}
                                        << "not apply openapi";
-        QTest::newRow("helm flag") << Files{{"up.sh", "helm install a b/prometheus --post-renderer=x\n"}}
+        QTest::newRow("helm flag") << Files{{"up.sh",
+                                          "helm install a prometheus-community/prometheus --post-renderer=x\n"}}
                                    << "not apply --post-renderer";
         QTest::newRow("other sender") << Files{{"compose.yaml",
                                              service + "\n  vm: {image: vmalert, command: [--notifier.url=x]}\n"}}
@@ -276,7 +277,7 @@ private Q_SLOTS:
     static void advisedHelmValuesFixFindings()
     {
         for (const std::string chart : {"kube-prometheus-stack", "prometheus", "alertmanager"}) {
-            Files files{{"up.sh", "helm install a b/" + chart}};
+            Files files{{"up.sh", "helm install a prometheus-community/" + chart}};
             std::set<std::string> followed;
             for (;;) {
                 const auto findings = lint::checkDeployment(readDeployment(files));
