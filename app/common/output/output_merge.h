@@ -19,7 +19,8 @@ inline constexpr std::string_view outputChecksumsName = ".halab-checksums", outp
 enum class ConflictChoice { Undecided, Edits, Generated };
 
 struct OutputOptions {
-    /// Ends with a slash. Its files get no base, and their checksums stay in it, because they allow guessing a secret.
+    /// Ends with a slash. No merge base is stored for its files. Their checksums could reveal a secret, so they are
+    /// stored inside this folder.
     std::string_view secretsFolder = {};
     bool isExport = false; ///< An export keeps a base, and its files may move with a renamed machine.
     ConflictChoice onConflict = ConflictChoice::Generated;

@@ -46,7 +46,7 @@ public:
     RuleExamples listExampleOfEachRule() const;
     /// Returns the parts that lead to `node`, if it is a target or a receiver.
     std::vector<lab::DesignPart> partsOf(const std::string& node) const;
-    /// Returns the way of a rule's or a job's alerts, of those that reach a receiver, or of those that inhibit others.
+    /// Returns the nodes that the alerts of `part` pass from target to receiver, with a description.
     AlertWay follow(const lab::DesignPart& part) const;
 
 private:

@@ -172,7 +172,7 @@ void EditorOverlay::paintEvent(QPaintEvent* /*event*/)
         paintDrag(painter, *m_drag);
 }
 
-/// Veils the cards that are not on the followed way, and outlines those at which it begins and ends.
+/// Dims the cards that the selected alert does not pass, and outlines its targets and receivers.
 void EditorOverlay::paintWay(QPainter& painter) const
 {
     const auto way = m_view.wayCards();

@@ -46,7 +46,7 @@ public:
     /// Shows the overview, and focuses the list of export targets if that is beside it.
     void focusFirst();
     /// Asks for a folder and saves the export into it. If alerts are lost, first asks whether the user accepts that.
-    /// A design that an export holds updates that export, unless `prefersProject` is false.
+    /// If the design was opened from an export and `prefersProject` is true, saves to that export without asking.
     void chooseFolder(bool prefersProject = true);
     /// Writes the files for the current settings to `folder`, once they are generated and tried. A change of the
     /// settings before then cancels it. Asks before replacing an older export. Refuses a folder with only other files.

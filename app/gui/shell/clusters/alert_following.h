@@ -28,7 +28,7 @@ public:
     QWidget* listSection() const { return m_section; } ///< For the side panel.
     PairList& list() const { return *m_list; }
     WayBar* bar() const { return m_bar; }
-    /// Returns the lit way, or nullptr.
+    /// Returns the highlighted path of the selected alerts, or nullptr.
     const convert::AlertWay* way() const { return m_way ? &*m_way : nullptr; }
 
     /// Lights the way of `part`, or nothing.

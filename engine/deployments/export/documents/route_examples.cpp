@@ -41,7 +41,7 @@ std::string formatAmtoolLabels(const model::Labels& labels)
     return out;
 }
 
-/// The test alerts of Verify, none of which may inhibit another.
+/// The test alerts in the README's section Verify. They must not inhibit each other.
 class TestAlertSet {
 public:
     TestAlertSet(const ExportPlan& plan, const deploy::AlertmanagerSetup& setup)
