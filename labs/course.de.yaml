@@ -117,3 +117,9 @@ texts:
     de: Ausfall trotz PodDisruptionBudget
   - en: samples are missing in the long-term store
     de: Messwerte fehlen im Langzeitspeicher
+  - en: "Main path"
+    de: "Hauptweg"
+  - en: "A prologue and twelve short labs, from a lost notification to a pair of your own. All other labs are optional."
+    de: "Ein Prolog und zwölf kurze Labs, von einer verlorenen Benachrichtigung bis zum eigenen Paar. Alle anderen Labs sind freiwillig."
+  - en: "why high availability; the only Alertmanager is down"
+    de: "warum Hochverfügbarkeit; der einzige Alertmanager ist ausgefallen"

@@ -117,3 +117,9 @@ texts:
     fr: panne malgré un PodDisruptionBudget
   - en: samples are missing in the long-term store
     fr: échantillons manquants dans le stockage à long terme
+  - en: "Main path"
+    fr: "Parcours principal"
+  - en: "A prologue and twelve short labs, from a lost notification to a pair of your own. All other labs are optional."
+    fr: "Un prologue et douze labs courts, d'une notification perdue à votre propre paire. Tous les autres labs sont facultatifs."
+  - en: "why high availability; the only Alertmanager is down"
+    fr: "pourquoi la haute disponibilité; le seul Alertmanager est en panne"

@@ -4,9 +4,10 @@
 # are listed at the end, under "More exercises". Exercises are numbered in this order, and people quote the numbers:
 # add new ones at the end. Challenges have numbers of their own.
 halab: 1
+prologue: why-two # has the number 0
 chapters:
   - title: Foundations
-    exercises: [silence-sync, lose-one-prometheus, three-ways-to-leave, when-will-it-ring]
+    exercises: [why-two, silence-sync, lose-one-prometheus, three-ways-to-leave, when-will-it-ring]
     challenge: page-twice
 
   - title: From an alert to a notification
@@ -47,6 +48,15 @@ chapters:
 # Ways through the course. A day takes its labs' own minutes, `discussion` minutes after each lab for its demo, and its
 # breaks. `opening` and `closing` are the minutes before a way's first lab and after its last.
 ways:
+  - id: main
+    main: true
+    title: "Main path"
+    about: "A prologue and twelve short labs, from a lost notification to a pair of your own. All other labs are optional."
+    ending: You can build a pair and prove that it survives a failure. Now run `halab drill` on your own files.
+    days:
+      - [why-two, silence-sync, lose-one-prometheus, three-ways-to-leave, page-twice, tell-every-one, one-label-too-many,
+         watchdog, lose-an-alert, split-brain, two-histories, false-all-clear, build-a-pair]
+
   - id: hour
     title: One hour
     about: How a pair scrapes twice and notifies once, and two reasons why it does not.
@@ -77,7 +87,7 @@ ways:
     discussion: 7
     closing: 3
     days:
-      - [silence-sync, lose-one-prometheus, three-ways-to-leave, when-will-it-ring, page-twice,
+      - [why-two, silence-sync, lose-one-prometheus, three-ways-to-leave, when-will-it-ring, page-twice,
          {break: 15}, tell-every-one, one-label-too-many, ill-pager, watchdog, lose-an-alert,
          {break: 60}, split-brain, silence-in-a-split, ghost, past-the-silence,
          {break: 15}, two-histories, one-store-for-two, false-all-clear, two-opinions, watch-the-watchers,
@@ -90,6 +100,7 @@ ways:
 # What operators observe before they need a lab, for `halab labs WORDS` and the start page's search. Semicolons separate
 # the phrases, and the most typical comes first. The search knows word forms and synonyms, so one wording is enough.
 symptoms:
+  why-two: "why high availability; the only Alertmanager is down"
   silence-sync: silences not syncing between Alertmanagers; silence only on one Alertmanager; how gossip shares
     silences; create or expire a silence
   lose-one-prometheus: how deduplication works; which Alertmanager sends the notification; one Prometheus is down;

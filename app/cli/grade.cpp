@@ -219,6 +219,8 @@ int gradeLabs(const Arguments& arguments)
         "For recordings: 0 passed, 1 not passed.");
     flags.choice("runtime", runtime, {"each", "loopback", "simulated", "binaries"},
         "The runtime to play on, or each one that the lab names. With binaries, the real Prometheus and Alertmanager run.");
+    std::string part = "long";
+    flags.choice("part", part, {lab::labPartNames.begin(), lab::labPartNames.end()}, "The version of a lab on the main path, as for halab run.");
     flags.string("timing", options.timing, "One of the lab's timings. Empty: classroom, if the lab has it.");
     flags.number("speed", options.speed, lab::speedMin, lab::speedMax,
         "How fast lab time runs on the loopback runtime, 0.1 to 50.");
@@ -234,6 +236,7 @@ int gradeLabs(const Arguments& arguments)
     addLabCompletions(flags, names);
     if (const auto status = parseCommandLine(flags, arguments); !status)
         return grade_detail::complain(status.error().toString() + ", try --help");
+    options.part = lab::labPartNamed(part);
     if (flags.helpWanted()) {
         terminal::page(flags.help());
         return 0;

@@ -187,6 +187,11 @@ int runLab(const Arguments& arguments)
         "One of the lab's timings, such as workshop or classroom. Empty: classroom for a lesson on a terminal, "
         "a track or several labs, "
         "otherwise the lab's first one.");
+    std::string part;
+    flags.choice("part", part, {lab::labPartNames.begin(), lab::labPartNames.end()},
+        "The version of a lab on the main path: long has all guided steps, short ends with a goal, goal is only that, "
+        "and review is the goal with other names. Empty: short for a lesson on a terminal and for a demo, otherwise "
+        "long.");
     flags.choice("language", language, languageCodes(), "Language of the lab's texts and of the events.");
     flags.boolean("solve", solve, "Play the lab's own solution instead of waiting for you.");
     DemoFlags demoFlags;
@@ -210,7 +215,7 @@ int runLab(const Arguments& arguments)
         "running servers, which are copied. Or a recording of a simulated run, which continues where it was saved. Or "
         "a "
         "link, which is played as it says and compared with its maker's run: exit code 0 the same, 1 different. "
-        "With --demo, --slides or --present, a track (hour, half-day, two-days) or several labs make one talk.");
+        "With --demo, --slides or --present, a track (main, hour, half-day, two-days) or several labs make one talk.");
     addLabCompletions(flags, labs);
     const double defaultSpeed = std::exchange(options.speed, 0); // the flag cannot be 0
     if (const auto status = parseCommandLine(flags, arguments); !status)
@@ -221,6 +226,8 @@ int runLab(const Arguments& arguments)
         terminal::page(flags.help());
         return 0;
     }
+    const bool isLesson = !solve && script.empty() && canPlayAtPrompt();
+    options.part = part.empty() && (isLesson || demoFlags.isSet()) ? lab::LabPart::Short : lab::labPartNamed(part);
     if (labs.empty())
         return reportRunError("name a LAB, try --help");
     if (const auto link = labs.size() == 1 ? linkFromArgument(labs.front()) : std::nullopt) {
@@ -284,11 +291,12 @@ int runLab(const Arguments& arguments)
     };
     options.controls = lab::Controls::Terminal;
     const auto ownFolder = !*recorded && isOwnClusterFolder(*folder) ? *folder : std::string();
-    if (!solve && script.empty() && canPlayAtPrompt()) {
+    if (isLesson) {
         const auto code = playAtPrompt({.options = options,
             .name = labs.front(),
             .ownFolder = ownFolder,
             .sharesProgress = !*recorded,
+            .hasChosenPart = !part.empty(),
             .open = openRun,
             .onEnd = saveRecording});
         return code ? *code : reportRunError(code.error().toString());

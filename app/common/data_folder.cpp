@@ -14,6 +14,8 @@
 #include <QRegularExpression>
 #include <QStandardPaths>
 
+#include <algorithm>
+
 namespace halab::app {
 
 std::string programFolder()
@@ -61,9 +63,9 @@ Result<std::string> findLabByNumber(const QString& text)
     for (const auto& [folder, entry] : course.entries) {
         if (entry.isChallenge != isChallenge)
             continue;
-        if (entry.number == digits.toInt())
+        if (bool isValid = false; entry.number == digits.toInt(&isValid) && isValid)
             return folder;
-        ++count;
+        count = std::max(count, entry.number);
     }
     return fail(ErrorKind::NotFound,
         isChallenge ? "there is no challenge C" + digits.toStdString() + "; the course has " +

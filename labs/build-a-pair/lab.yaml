@@ -1,9 +1,9 @@
-halab: 2
+halab: 5
 id: build-a-pair
 title: Build a highly available pair
 locale: en
 level: advanced
-minutes: 20
+minutes: 15
 objectives:
   - Turn two separate machines into a pair that survives the loss of any one program
   - Prove it with a trial, and say what is still a single point of failure
@@ -190,6 +190,7 @@ steps:
           notes: Ask what has to change. Most people name gossip, which is only one of four changes.
 
   - id: build
+    only: long
     title: Make it a pair
     text: |-
       Any one of the four programs may fail. Change the configuration so that two things are true even then:
@@ -222,7 +223,7 @@ steps:
         points: 20
         lint: {except: [no-dead-mans-switch, peer-timeout-too-short], in_use: true}
         pass: The nodes use your files and flags, and the linter finds no mistake in them.
-        fail:
+        fail: &linterAdvice
           - when: {lint: {except: [no-dead-mans-switch, peer-timeout-too-short]}}
             say: The linter finds nothing, but not all changes are in use. A changed file needs a reload. A changed flag needs a restart.
           - when: {not: {lint: {rules: gossip-port-as-target}}}
@@ -244,7 +245,7 @@ steps:
         points: 0
         drill: {failures: [kill, machine-off], promises: [notified, once, truthful, noticed]}
         pass: Each alert arrived once, and another alert reported each failure.
-    hints:
+    hints: &buildHints
       - {after: 3m, say: "Each finding of the linter names a node and a place. For the Alertmanagers, ask which address and port each one needs to reach the other."}
       - {after: 6m, say: "Which Alertmanagers do the Prometheus servers send alerts to? And which label makes two different alerts out of one?"}
       - {after: 9m, say: "Both Alertmanagers need `--cluster.peer`. Both Prometheus servers need both addresses under `alerting`, and `alert_relabel_configs` with `action: labeldrop`. They also need a job that scrapes all four programs, and an alert on its `up`."}
@@ -273,6 +274,7 @@ steps:
           notes: The job scrapes all four programs. It seems optional, but without it a pair hides its first failure.
 
   - id: trial
+    only: long
     title: Test the pair
     text: |-
       The trial restarts both Prometheus servers, and has five rounds. In each one, **app** fails and comes back while something else is missing.
@@ -323,19 +325,19 @@ steps:
         title: one notification
         in: [alertmanager-1, prometheus-1, alertmanager-2, prometheus-2]
         points: 9
-        notification: {receiver: webhook, status: firing, match: {instance: "app:8080"}}
+        notification: {receiver: webhook, status: firing, of: "app:8080"}
         count: {min: 1, max: 1, window: {workshop: [0s, 230s], classroom: [0s, 25s]}}
         pass: "{{from}} sent it {{elapsed}} after the failure."
         fail:
           - when: {not: {lint: {except: [no-dead-mans-switch, peer-timeout-too-short], in_use: true}}}
             say: "You changed the configuration after the linter had found nothing. Repair what it finds now, and start the trial again."
-          - when: {notification: {receiver: webhook, status: firing, match: {instance: "app:8080"}, alerts: 2}}
+          - when: {notification: {receiver: webhook, status: firing, of: "app:8080", alerts: 2}}
             say: "The webhook received {{count}} notifications about the app in this round. Another alert is in the same group, so each change of the group notifies again. Give the alert about the four programs a name of its own."
           - say: "The webhook received {{count}} notifications in this round instead of 1. Which Alertmanagers had the alert?"
       - id: clear
         title: “resolved” arrives
         points: 1
-        notification: {receiver: webhook, status: resolved, match: {instance: "app:8080"}}
+        notification: {receiver: webhook, status: resolved, of: "app:8080"}
         eventually: {within: {workshop: 230s, classroom: 25s}}
         pass: The webhook also received “resolved”.
         fail:
@@ -344,7 +346,7 @@ steps:
         title: at least one notification
         in: network
         points: 9
-        notification: {receiver: webhook, status: firing, match: {instance: "app:8080"}}
+        notification: {receiver: webhook, status: firing, of: "app:8080"}
         count: {min: 1, max: 9, window: {workshop: [0s, 230s], classroom: [0s, 25s]}}
         pass: Each machine sent its own notification. A duplicate is annoying, but a lost notification would be dangerous.
         fail:
@@ -401,6 +403,7 @@ steps:
           notes: This is no failed test. Alertmanager prefers a duplicate to a lost notification.
 
   - id: single
+    only: long
     title: What is left?
     text: Now any one of the four programs may fail. But some things still exist only once.
     takeaway: Even a perfect pair depends on its receiver and the network to it.
@@ -444,7 +447,65 @@ steps:
           say: Both paths end at the same webhook.
           notes: A third Alertmanager would not help. You need a second receiver, or a heartbeat over the same path.
 
+  - id: goal
+    title: Make it a pair
+    text: "Any one of the four programs may fail. Even then, the webhook must receive exactly one notification about the app, and another alert must report the failed program.\n\nTo change a file, {{do edit NODE FILE}}. Then {{do reload NODE}}. For a flag, {{do flag NODE NAME=VALUE}}. Then {{do restart NODE}}.\n\nThe linter shows what is still missing. {{do play goal}} when it finds nothing."
+    takeaway: A pair receives the same alerts, shares its notification log and monitors itself.
+    kind: challenge
+    moves: {fewest: 4, only: [config.set, args.set, reload, restart], spare: [app, webhook]}
+    anchor: {kind: node.stopped, at: app}
+    play:
+      title: "Play the test"
+      do:
+        - start: app
+        - wait: {workshop: 120s, classroom: 10s}
+        # Prometheus resends resolved alerts for 15 minutes, so those of an earlier outage would notify in this one.
+        - restart: prometheus-1
+        - restart: prometheus-2
+        - wait: {workshop: 90s, classroom: 12s}
+        - stop: app
+    solve:
+      - config.set: {node: prometheus-1, file: /etc/prometheus/prometheus.yml, source: built-a.yml}
+      - config.set: {node: prometheus-1, file: /etc/prometheus/rules.yml, source: built-rules.yml}
+      - reload: {node: prometheus-1}
+      - config.set: {node: prometheus-2, file: /etc/prometheus/prometheus.yml, source: built-b.yml}
+      - config.set: {node: prometheus-2, file: /etc/prometheus/rules.yml, source: built-rules.yml}
+      - reload: {node: prometheus-2}
+      - args.set: {node: alertmanager-1, args: {cluster.peer: "alertmanager-2:9094"}}
+      - restart: {node: alertmanager-1}
+      - args.set: {node: alertmanager-2, args: {cluster.peer: "alertmanager-1:9094"}}
+      - restart: {node: alertmanager-2}
+      - play: {}
+      - run_until: {check: paired}
+      - run_until: {check: any-failure}
+    checks:
+      - id: clean
+        title: The linter finds nothing
+        points: 0
+        lint: {except: [no-dead-mans-switch, peer-timeout-too-short], in_use: true}
+        pass: The nodes use your files and flags, and the linter finds no mistake in them.
+        fail: *linterAdvice
+      - id: paired
+        title: "What the webhook receives"
+        points: 90
+        notification: {receiver: webhook, status: firing, of: "app:8080"}
+        count: {min: 1, max: 1, window: {workshop: [0s, 110s], classroom: [0s, 11s]}}
+        pass: "One notification arrived, {{elapsed}} after the failure."
+        fail:
+          - say: "The webhook received {{count}} notifications about the app. Repair what the linter finds, and test again."
+      - id: any-failure
+        title: A copy of your cluster survives failures
+        points: 0
+        drill: {failures: [kill, machine-off], promises: [notified, once, truthful, noticed]}
+        pass: Each alert arrived once, and another alert reported each failure.
+    hints: *buildHints
+
 finish:
+  card:
+    say: A pair receives the same alerts, shares its notification log and monitors itself.
+    runs:
+      - {step: today, title: "Before"}
+      - {step: goal, title: "After your repair"}
   text: |-
     A pair survives a failure when every alert reaches both Alertmanagers with the same labels, and these form one cluster.
 

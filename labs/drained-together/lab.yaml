@@ -140,7 +140,7 @@ steps:
       - wait: 2s
       - machine.uncordon: {machine: worker-b}
       - run_until: {check: c4}
-    moment: {on: {kind: pod.evicted}, highlight: [prometheus-0, prometheus-1]}
+    moment: {highlight: [prometheus-0, prometheus-1]}
     checks:
       - id: c3
         title: The drain evicts the pods of worker-b

@@ -1,9 +1,9 @@
-halab: 2
+halab: 5
 id: false-all-clear
 title: Restart Prometheus during an outage
 locale: en
 level: advanced
-minutes: 9
+minutes: 6
 objectives:
   - Explain what a restart of Prometheus does to a firing alert
   - See what a second Prometheus changes
@@ -102,6 +102,7 @@ narration:
 
 steps:
   - id: break
+    only: long
     title: Stop the app
     text: >-
       **prometheus-2** is switched off for now. {{do stop app}}, and wait for the notification. The alert fires after the app has been down for {{hold}}.
@@ -137,6 +138,7 @@ steps:
           notes: Many think that Prometheus sends an alert once. It keeps resending it, and each copy is valid for {{life}}.
 
   - id: predict
+    prepare: [{stop: app}, {run_until: {check: c1}}]
     title: Predict
     text: |-
       The app is still down. Next, you restart **prometheus-1**, for example to update it.
@@ -181,7 +183,6 @@ steps:
       - wait: 500ms
       - start: {node: prometheus-1}
       - run_until: {check: c3}
-    moment: {on: {kind: notification.received, status: resolved}}
     checks:
       - id: c2
         title: The webhook, soon after the restart
@@ -242,6 +243,7 @@ steps:
           notes: The rule waits {{hold}}, but the last copy was valid for only {{life}}. A longer `resolve_timeout` does not help, because Prometheus sets the end time.
 
   - id: race
+    only: long
     title: Find the cause
     text: The app was down all the time, and the restart took only a moment. Still, the webhook received “resolved”.
     takeaway: The restart made the alert pending again, so it expired in Alertmanager.
@@ -274,6 +276,7 @@ steps:
       scenes: []
 
   - id: second
+    only: long
     title: Start the second server
     text: "{{do start prometheus-2}}, and wait until its alert is firing, too."
     takeaway: Two servers can send the same alert. Alertmanager counts it once.
@@ -309,6 +312,7 @@ steps:
           notes: It has the same files. It does not protect us at once, because its own alert is pending first.
 
   - id: again
+    only: long
     title: Restart prometheus-1 again
     text: "{{do restart prometheus-1}} once more. **prometheus-2** keeps running this time. Watch the webhook."
     takeaway: With two servers, one keeps the alert firing while the other restarts.
@@ -319,7 +323,7 @@ steps:
       - wait: 500ms
       - start: {node: prometheus-1}
       - run_until: {check: c5}
-    moment: {on: {kind: alert.pending, at: prometheus-1}, after: 300ms, highlight: [prometheus-2]}
+    moment: {highlight: [prometheus-2]}
     checks:
       - id: c5
         title: What the webhook receives
@@ -365,7 +369,47 @@ steps:
           say: This time, the webhook receives no “resolved”.
           notes: Only now may prometheus-2 restart. Many rollouts wait just for readiness, which comes while the alert is still pending.
 
+  - id: goal
+    title: "Restart without a false “resolved”"
+    text: "The app is still down, and **prometheus-1** will be restarted again. This time, the Alertmanagers must keep the alert firing, so that the webhook receives nothing.\n\nYou may start servers, and change their files and flags. {{do play goal}} to wait a little and then restart prometheus-1."
+    takeaway: "An alert survives a restart if it arrives again before it expires."
+    kind: challenge
+    prepare: [{stop: app}, {wait: {workshop: 130s, classroom: 14s}}]
+    moves: {fewest: 1, only: [start, config.set, args.set, reload, restart], spare: [app, webhook]}
+    anchor: {kind: node.started, at: prometheus-1}
+    play:
+      title: "Play the test"
+      do: [{wait: {workshop: 150s, classroom: 22s}}, {restart: prometheus-1}]
+    solve:
+      - start: {node: prometheus-2}
+      - play: {}
+      - run_until: {check: steady}
+    ways:
+      - when: {node: {name: prometheus-2, state: running}}
+        say: "**You started the second server.** It kept sending the same alert while prometheus-1 began again."
+      - when: {any: [{event: {kind: flags.changed}}, {event: {kind: config.changed}}]}
+        say: "**You changed the times.** The alert fired again before the Alertmanagers let it expire."
+    checks:
+      - id: steady
+        title: What the webhook receives
+        points: 55
+        any:
+          - notification: {receiver: webhook, match: {instance: "app:8080"}}
+          - not: {am.alert: {at: [alertmanager-1, alertmanager-2], match: {alertname: AppDown}}}
+        never: {until: {workshop: 130s, classroom: 18s}}
+        pass: "Nothing came. The alert kept firing in both Alertmanagers."
+        fail:
+          - say: "The alert expired in the Alertmanagers, because no server sent it again in time."
+    hints:
+      - {after: 60s, say: "After a restart, prometheus-1 needs {{hold}} until the alert fires again. Who could send it meanwhile?"}
+
 finish:
+  card:
+    say: Restarting your only Prometheus can cause a false “resolved”.
+    about: "In both runs, the app is down, and prometheus-1 restarts."
+    runs:
+      - {step: restart, title: "Before"}
+      - {step: goal, title: "After your repair"}
   text: |-
     Restarting a single Prometheus can cause a false “resolved”. A second Prometheus prevents it. Restart one server after the other, and wait in between for at least the longest `for` below 10 minutes.
 

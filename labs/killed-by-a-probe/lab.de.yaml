@@ -229,3 +229,5 @@ texts:
     de: Die Liveness-Probe gibt nach 3 Fehlschlägen im Abstand von 3 Sekunden auf. Viele übersehen, dass `/-/ready` beim Einspielen fehlschlägt.
   - en: We froze prometheus-0. Its liveness probe has failed three times, so a restart follows.
     de: Wir haben prometheus-0 eingefroren. Seine Liveness-Probe ist dreimal gescheitert, also folgt ein Neustart.
+  - en: "You paused the other pod. This step watches prometheus-0. Wait until both pods are ready, and pause that one."
+    de: "Du hast den anderen Pod pausiert. Dieser Schritt beobachtet prometheus-0. Warte, bis beide Pods bereit sind, und pausiere dann diesen."

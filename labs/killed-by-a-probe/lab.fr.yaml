@@ -229,3 +229,5 @@ texts:
     fr: La livenessProbe abandonne après 3 échecs espacés de 3 secondes. Beaucoup oublient que `/-/ready` échoue pendant la relecture.
   - en: We froze prometheus-0. Its liveness probe has failed three times, so a restart follows.
     fr: Nous avons figé prometheus-0. Sa livenessProbe a échoué trois fois, donc un redémarrage va suivre.
+  - en: "You paused the other pod. This step watches prometheus-0. Wait until both pods are ready, and pause that one."
+    fr: "Vous avez mis l'autre pod en pause. Cette étape observe prometheus-0. Attendez que les deux pods soient prêts, puis mettez celui-ci en pause."

@@ -287,6 +287,8 @@ steps:
             progress: true
           - when: {event: {kind: node.paused, at: prometheus-0}}
             say: The hang ended before Kubernetes killed the container. Pause prometheus-0 again, and leave it alone.
+          - when: {event: {kind: node.paused, at: prometheus-1}}
+            say: "You paused the other pod. This step watches prometheus-0. Wait until both pods are ready, and pause that one."
           - say: Pause prometheus-0.
     hints:
       - {after: 60s, say: "If this takes long, your `livenessProbe` is too patient. A `startupProbe` can wait for the start without slowing it down."}

@@ -59,3 +59,7 @@ texts:
     de: '**Deine Firewall hat den einzigen Weg versperrt.** prometheus-2 erreichte noch alertmanager-2, aber der kann nicht benachrichtigen.'
   - en: The webhook was notified. Which link does the only working path use, and which port do alerts go to?
     de: Der Webhook wurde benachrichtigt. Welche Verbindung nutzt der einzige funktionierende Weg, und an welchen Port gehen Alarme?
+  - en: "Two of everything is no protection if each alert has only one way to the phone."
+    de: "Alles doppelt zu haben schützt nicht, wenn jeder Alarm nur einen Weg zum Telefon hat."
+  - en: "After your action"
+    de: "Nach deiner Aktion"

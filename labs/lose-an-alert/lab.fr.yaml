@@ -59,3 +59,7 @@ texts:
     fr: '**Votre pare-feu a fermé le seul chemin.** prometheus-2 atteignait encore alertmanager-2, mais celui-ci ne peut pas notifier.'
   - en: The webhook was notified. Which link does the only working path use, and which port do alerts go to?
     fr: Le webhook a été notifié. Par quelle liaison passe le seul chemin qui fonctionne, et vers quel port vont les alertes ?
+  - en: "Two of everything is no protection if each alert has only one way to the phone."
+    fr: "Tout doubler ne protège pas si chaque alerte n'a qu'un chemin vers le téléphone."
+  - en: "After your action"
+    fr: "Après votre action"

@@ -1,4 +1,4 @@
-halab: 2
+halab: 5
 id: lose-an-alert
 title: "Challenge: lose an alert"
 locale: en
@@ -121,6 +121,10 @@ steps:
       - {after: 5m, cost: 15, say: "The alerts of prometheus-1 go to nobody, and alertmanager-2 cannot reach the webhook. On the last path, block port 9093."}
 
 finish:
+  card:
+    say: "Two of everything is no protection if each alert has only one way to the phone."
+    runs:
+      - {step: goal, title: "After your action"}
   text: |-
     A pair can look healthy and have no redundancy. Here only one of the four paths worked. A route discards the alerts of prometheus-1, and alertmanager-2 has a wrong port for the webhook.
 

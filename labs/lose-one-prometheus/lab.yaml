@@ -12,7 +12,7 @@ seed: 42
 picture: [samples, phone]
 reveal:
   stop: {parts: [faults, time]}
-  one: {parts: [story, legend, positions, tabs, try]}
+  one: {parts: [legend, positions, tabs, try]}
 
 # The workshop's files are mounted as they are; "classroom" shortens these values in them.
 # halab: allow reminder-by-turns (the workshop has these values; no reminder falls into the lesson)
@@ -270,6 +270,7 @@ steps:
           notes: Compare the result with the votes. People credit the webhook with dropping a duplicate, but none was sent.
 
   - id: one
+    evidence: story
     page: groups
     pane: tall
     picture: [log, phone]
@@ -393,7 +394,38 @@ steps:
           say: The alert has resolved, and the webhook is notified of that.
           notes: This notification waits up to {{group_interval}} for the next flush. People expect the server to catch up from the other one, but the gap in its samples stays.
 
+  - id: goal
+    only: goal
+    title: "Let a failure go unnoticed"
+    text: "In the test, **prometheus-2** fails. Make sure that nobody is notified about that.\n\nYou may take away **one server**. {{do play goal}} to test your choice."
+    kind: challenge
+    moves: {fewest: 1, most: 1, only: [stop, kill, pause], spare: [prometheus-2, webhook]}
+    anchor: {kind: node.stopped, at: prometheus-2}
+    play:
+      title: "Play the test"
+      do: [{stop: prometheus-2}, {wait: {workshop: 190s, classroom: 16s}}, {start: prometheus-2}, {wait: {workshop: 190s, classroom: 18s}}]
+    solve:
+      - stop: {node: prometheus-1}
+      - play: {}
+      - run_until: {check: unnoticed}
+    checks:
+      - id: unnoticed
+        title: "What the webhook receives"
+        points: 100
+        notification: {receiver: webhook, status: firing, match: {instance: "prometheus-2:9090"}}
+        never: {until: {workshop: 190s, classroom: 16s}}
+        pass: "Nobody reported the failure. The last Prometheus has no peer that watches it."
+        fail:
+          - say: "The webhook was notified. Which server noticed the failure?"
+    hints:
+      - {after: 60s, say: "Either Alertmanager can notify alone. But only one server can raise this alert."}
+
 finish:
+  card:
+    say: "One Prometheus is enough to alert. One Alertmanager notifies."
+    runs:
+      - {step: stop, title: "You stopped one Prometheus"}
+      - {step: back, title: "You started it again"}
   text: |-
     Prometheus and Alertmanager stay available in two different ways.
 

@@ -280,10 +280,10 @@ steps:
     anchor: {kind: node.killed, node_kind: alertmanager}
     solve:
       - kill: {node: alertmanager-1}
-      - wait: 500ms # the deciding moment shows the last copy of the silence, which is only in memory
+      - wait: 500ms
       - kill: {node: alertmanager-2}
       - run_until: {check: c10}
-    moment: {on: {kind: node.killed, at: alertmanager-1}, highlight: [alertmanager-2]}
+    moment: {highlight: [alertmanager-2]}
     checks:
       - id: c10
         title: Both crash without a proper stop

@@ -289,7 +289,7 @@ steps:
       2. Do the same for **alertmanager-3**.
       3. {{do start alertmanager-2 alertmanager-3}}.
     takeaway: With all peers listed, the Alertmanagers find each other in any start order.
-    moment: {on: {kind: member.joined, at: alertmanager-2, match: {member: alertmanager-3}}, after: 300ms, highlight: [alertmanager-2, alertmanager-3]}
+    moment: {highlight: [alertmanager-2, alertmanager-3]}
     kind: repair
     production: >-
       sed -i 's/^ARGS="/&--cluster.peer=alertmanager-3:9094 /' /etc/default/prometheus-alertmanager && systemctl restart prometheus-alertmanager

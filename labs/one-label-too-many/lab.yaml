@@ -1,4 +1,4 @@
-halab: 2
+halab: 5
 id: one-label-too-many
 title: Two servers report one failure
 locale: en
@@ -197,6 +197,7 @@ steps:
           notes: So gossip is not to blame. In a split cluster, the duplicate would come from the other Alertmanager.
 
   - id: compare
+    only: long
     page: alerts
     title: Find the cause
     text: |-
@@ -251,6 +252,7 @@ steps:
           notes: The store needs this label to tell the servers apart. Many overlook that Prometheus adds external labels to alerts, too.
 
   - id: repair
+    only: long
     title: Make the alerts equal
     text: |-
       Your goal: both servers send equal alerts. **store** still needs the external label on samples, to tell the servers apart.
@@ -380,6 +382,7 @@ steps:
           notes: Both servers need the rule. People put it below `scrape_configs`, but the external label does not exist there yet.
 
   - id: again
+    only: long
     title: Test your repair
     text: "{{do stop app}}. How many notifications arrive this time?"
     takeaway: Alerts with equal labels are one alert, whichever server sends them.
@@ -452,7 +455,61 @@ steps:
           say: The store still has one series for each replica.
           notes: The rule changes only alerts. Deleting the external label looks simpler, but both servers would then write into the same series.
 
+  - id: goal
+    title: "Get one notification"
+    text: "Make one failure cause one notification. Both servers must keep alerting, and **store** must still tell their samples apart.\n\nFirst find out how the two alerts differ: {{do alerts alertmanager-1}}. This rule removes a label from outgoing alerts:\n\n```yaml\nalerting:\n  alert_relabel_configs:\n  - action: labeldrop\n    regex: LABEL\n```\n\nTo change a file, {{do edit NODE prometheus.yml}}. Then {{do reload NODE}}. {{do play goal}} when you are ready."
+    takeaway: The replica label belongs on samples, but not on alerts.
+    kind: challenge
+    prepare: [{stop: app}, {run_until: {check: c2}}]
+    moves: {fewest: 2, only: [config.set, reload, restart], spare: [app, webhook, store]}
+    anchor: {kind: node.stopped, at: app}
+    play:
+      title: "Play the test"
+      do: [{start: app}, {wait: {workshop: 150s, classroom: 12s}}, {stop: app}]
+    solve:
+      - config.set: {node: prometheus-1, file: /etc/prometheus/prometheus.yml, source: prometheus-a-mended.yml}
+      - reload: {node: prometheus-1}
+      - config.set: {node: prometheus-2, file: /etc/prometheus/prometheus.yml, source: prometheus-b-mended.yml}
+      - reload: {node: prometheus-2}
+      - play: {}
+      - run_until: {check: single}
+      - run_until: {check: either}
+    moment: {highlight: [prometheus-1, prometheus-2]}
+    checks:
+      - id: single
+        title: What the webhook receives
+        points: 65
+        notification: {receiver: webhook, status: firing, match: {instance: "app:8080"}}
+        count: {min: 1, max: 1, window: {workshop: [0s, 90s], classroom: [0s, 7s]}}
+        tolerance: 3s
+        pass: One app has failed, and one notification arrived.
+        fail:
+          - when: {not: {config: {at: [prometheus-1, prometheus-2], file: /etc/prometheus/prometheus.yml, path: alerting, in_use: true}}}
+            say: "A server has not read its changed file yet. {{do reload NODE}}."
+          - say: "The webhook received {{count}} notifications about the app. Compare the labels of the alerts from both servers."
+      - id: apart
+        title: Samples keep the label
+        points: 0
+        config: {at: [prometheus-1, prometheus-2], file: /etc/prometheus/prometheus.yml, path: global.external_labels, has: replica, differs: true, in_use: true}
+        eventually: {within: 1s}
+        pass: "The store can still tell the two servers apart."
+        fail:
+          - say: "The store needs an external label that differs between the servers. Keep it, and remove it only from alerts."
+      - id: either
+        title: A copy of your cluster survives failures
+        points: 0
+        drill: {trials: [{kill: prometheus-1}, {kill: prometheus-2}], promises: [notified, in-time, once]}
+        pass: Each alert arrived once, whichever server was killed.
+    hints:
+      - {after: 90s, say: "The file already has the key `alerting`. Add the rule below it, on both servers."}
+      - {after: 3m, cost: 5, say: "The alerts differ in the label `replica`."}
+
 finish:
+  card:
+    say: Alerts with equal labels are one alert, whichever server sends them.
+    runs:
+      - {step: break, title: "Before"}
+      - {step: goal, title: "After your repair"}
   text: |-
     Alertmanager merges the alerts of a pair only if all their labels are equal. So keep a replica label on samples, and drop it from alerts.
 

@@ -51,3 +51,7 @@ texts:
       Du hast **eine Aktion**, an einem beliebigen Knoten oder einer Verbindung, außer an **app** und ihren Verbindungen. {{do faults}}, um zu sehen, was du tun kannst.
 
       {{do play goal}}, um deine Idee zu prüfen. Prüfen und Umschauen kosten keine Aktion.
+  - en: "An Alertmanager stays quiet only if it learns in time that its peer has notified."
+    de: "Ein Alertmanager bleibt nur still, wenn er rechtzeitig erfährt, dass sein Peer benachrichtigt hat."
+  - en: "After your action"
+    de: "Nach deiner Aktion"

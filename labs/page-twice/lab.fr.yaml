@@ -51,3 +51,7 @@ texts:
       Vous avez **une action**, sur n'importe quel nœud ou liaison, sauf **app** et ses liaisons. {{do faults}} pour voir ce que vous pouvez faire.
 
       {{do play goal}} pour tester votre idée. Les tests et l'observation ne coûtent aucune action.
+  - en: "An Alertmanager stays quiet only if it learns in time that its peer has notified."
+    fr: "Un Alertmanager ne se tait que s'il apprend à temps que son pair a notifié."
+  - en: "After your action"
+    fr: "Après votre action"

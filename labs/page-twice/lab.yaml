@@ -1,4 +1,4 @@
-halab: 2
+halab: 5
 id: page-twice
 title: "Challenge: page twice"
 locale: en
@@ -118,6 +118,10 @@ steps:
       - {after: 3m, cost: 15, say: "The entry travels by gossip. {{do partition alertmanager-1 alertmanager-2}}."}
 
 finish:
+  card:
+    say: "An Alertmanager stays quiet only if it learns in time that its peer has notified."
+    runs:
+      - {step: goal, title: "After your action"}
   text: An Alertmanager stays quiet only if it learns in time that its peer has notified. Otherwise it notifies, too, because a duplicate does less harm than a lost notification.
 
 grading: {pass: 70}

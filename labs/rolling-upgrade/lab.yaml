@@ -245,7 +245,6 @@ steps:
     solve:
       - restart: {node: alertmanager-2}
       - run_until: {check: c4}
-    moment: {on: {kind: notify.wait, at: alertmanager-2}, after: 300ms}
     checks:
       - id: c4
         title: What the webhook receives

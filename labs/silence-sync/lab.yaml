@@ -369,7 +369,51 @@ steps:
           say: This time, the webhook is notified.
           notes: The silence has ended here, too. People assume that gossip also copies alerts, but alertmanager-1 never received this one.
 
+  - id: goal
+    only: goal
+    title: "Silence one server"
+    text: "Tonight you work on the server `db-1`. None of its alerts should notify anybody, whichever Alertmanager receives them. Alerts about other servers must still notify.\n\nAn alert names its server in the label `instance`. You have **one action**. {{do play goal}} to test it."
+    kind: challenge
+    moves: {fewest: 1, most: 1, only: [silence]}
+    anchor: {kind: alert.received, match: {instance: web-1}}
+    play:
+      title: "Play the test"
+      do:
+        - wait: 1s
+        - alert.post: {at: [alertmanager-1, alertmanager-2], labels: {alertname: InstanceDown, instance: db-1, job: "night{{attempt_suffix}}"}, lasts: 1m}
+        - alert.post: {at: [alertmanager-1, alertmanager-2], labels: {alertname: DiskFull, instance: db-1, job: "night{{attempt_suffix}}"}, lasts: 1m}
+        - alert.post: {at: [alertmanager-1, alertmanager-2], labels: {alertname: InstanceDown, instance: web-1, job: "night{{attempt_suffix}}"}, lasts: 1m}
+    solve:
+      - silence.create: {at: alertmanager-2, match: {instance: db-1}, for: 2h, comment: planned work}
+      - play: {}
+      - run_until: {check: quiet}
+    checks:
+      - id: quiet
+        title: "No notification about db-1"
+        points: 50
+        notification: {receiver: webhook, status: firing, match: {instance: db-1}}
+        never: {until: {workshop: 28s, classroom: 6s}}
+        pass: "One silence held back both alerts about db-1, on both Alertmanagers."
+        fail:
+          - say: "The webhook was notified about db-1. That server has more than one kind of alert."
+      - id: loud
+        title: "A notification about web-1"
+        points: 50
+        notification: {receiver: webhook, status: firing, match: {instance: web-1}}
+        eventually: {within: {workshop: 28s, classroom: 6s}}
+        pass: "The alert about web-1 still got through."
+        fail:
+          - say: "Your silence also hides the alert about web-1."
+    hints:
+      - {after: 60s, say: "A silence can match any label, not only `alertname`. {{do silence NODE MATCHER}}."}
+
 finish:
+  card:
+    say: "One request creates or ends a silence for the whole cluster."
+    about: "Each time, the alert went to the Alertmanager that you had not used."
+    runs:
+      - {step: look, title: "With your silence"}
+      - {step: verify, title: "After you ended it"}
   text: |-
     You created a silence on one Alertmanager and ended it on the other. Gossip carried both changes, so you can use any Alertmanager of a cluster.
 

@@ -1,9 +1,9 @@
-halab: 2
+halab: 5
 id: split-brain
 title: A cluster in two halves
 locale: en
 level: intermediate
-minutes: 9
+minutes: 8
 objectives:
   - Tell from the notifications whether a split was noticed
   - Explain what a third Alertmanager would change
@@ -206,6 +206,7 @@ steps:
           notes: Follow the row of alertmanager-2. Somebody will suggest a longer timeout. That only delays the duplicate.
 
   - id: alone
+    only: long
     title: Wait until they notice
     text: >-
       Leave everything as it is. The Alertmanagers keep checking on each other. Wait until each of them sees only one member: itself. {{do peers alertmanager-1}} to check.
@@ -231,6 +232,7 @@ steps:
       scenes: []
 
   - id: noticed
+    prepare: [{run_until: {check: c2}}]
     title: Stop the other app
     text: The link is still cut, but now each Alertmanager considers its peer dead. {{do stop app-2}}. Compare when the notifications arrive.
     takeaway: Once the split is noticed, both Alertmanagers notify at the same time.
@@ -315,6 +317,7 @@ steps:
           notes: They merge their notification logs. The feared burst of old notifications does not come.
 
   - id: third
+    only: long
     title: A third Alertmanager?
     text: |-
       A colleague suggests adding a third Alertmanager, so that one side of a split always has a majority.
@@ -399,7 +402,48 @@ steps:
           say: Alertmanagers need no majority. Even one that is alone notifies.
           notes: The lab has just tried three in a copy. Two parts sent 2 notifications, and three parts sent 3. An odd number gains nothing.
 
+  - id: goal
+    title: "One notification during a split"
+    text: "The network team will cut this link again tonight. Make sure that an alert causes exactly one notification during that time. What does that cost you?\n\nYou have **one action**. {{do faults}} to see what you can do. {{do play goal}} to cut the link and send an alert."
+    takeaway: "During a split, you can avoid duplicates only by giving up redundancy."
+    kind: challenge
+    evidence: {alert: Test}
+    moves: {fewest: 1, most: 1, only: [stop, kill, pause, partition]}
+    anchor: {kind: alert.received, match: {alertname: "Test{{attempt_suffix}}"}}
+    play:
+      title: "Play the test"
+      do:
+        - partition: {a: alertmanager-1, b: alertmanager-2}
+        - alert.post: {at: prometheus-1, labels: {alertname: "Test{{attempt_suffix}}"}, lasts: 10m}
+        - wait: {workshop: 35s, classroom: 8s}
+        - heal: {a: alertmanager-1, b: alertmanager-2}
+    solve:
+      - stop: {node: alertmanager-2}
+      - play: {}
+      - run_until: {check: single}
+    ways:
+      - when: {event: {kind: move, match: {fault: partition}}}
+        say: "**You cut one Alertmanager out of the alert's path.** If the other one fails now, nobody is notified."
+      - when: {any: [{node: {name: alertmanager-1, state: away}}, {node: {name: alertmanager-2, state: away}}]}
+        say: "**You took one Alertmanager away.** If the other one fails now, nobody is notified."
+    checks:
+      - id: single
+        title: What the webhook receives
+        points: 30
+        notification: {receiver: webhook, status: firing, match: {alertname: "Test{{attempt_suffix}}"}}
+        count: {min: 1, max: 1, window: {workshop: [0s, 30s], classroom: [0s, 7s]}}
+        pass: "One notification arrived. Only {{from}} could send it."
+        fail:
+          - say: "The webhook received {{count}} notifications. Each Alertmanager that has the alert and reaches the webhook sends one."
+    hints:
+      - {after: 60s, say: "Without the link, they cannot agree on a sender. So only one of them may be able to send."}
+
 finish:
+  card:
+    say: "In a split, both Alertmanagers notify, because a duplicate is better than silence."
+    runs:
+      - {step: cut, title: "Before"}
+      - {step: goal, title: "After your action"}
   text: |-
     When two Alertmanagers cannot reach each other, both notify. Notifications one `--cluster.peer-timeout` apart mean that the second sender had not noticed the split yet. Notifications at the same moment mean that it had.
 

@@ -1,9 +1,9 @@
-halab: 2
+halab: 5
 id: tell-every-one
 title: Send alerts to every Alertmanager
 locale: en
 level: intermediate
-minutes: 9
+minutes: 8
 objectives:
   - Find a load balancer between Prometheus and the Alertmanagers, and remove it
   - Know what Alertmanagers share with each other, and what they do not
@@ -136,7 +136,7 @@ steps:
       - stop: {node: app-1}
       - run_until: {check: c1}
       - run_until: {check: c2}
-    moment: {on: {kind: notification.received}, highlight: [balancer]}
+    moment: {highlight: [balancer]}
     checks:
       - id: c1
         title: Where the alert arrives
@@ -190,6 +190,7 @@ steps:
           notes: The notification still arrives, so the mistake often goes unnoticed. People blame a slow balancer, but it passed the alert on at once.
 
   - id: late
+    only: long
     title: Later than necessary
     text: |-
       In this lab, a new group waits {{group_wait}} for further alerts (`group_wait`). This time the webhook had to wait another {{turn}}.
@@ -317,6 +318,7 @@ steps:
           notes: The alert is not lost for good, as many fear. Prometheus resends it after at least {{repeated}}. By then it is older than `group_wait`, so that wait is skipped.
 
   - id: repair
+    only: long
     title: Give Prometheus both addresses
     text: |-
       Alertmanagers share their silences and their notification logs, but not their alerts. So Prometheus has to send each alert to both.
@@ -427,6 +429,7 @@ steps:
           notes: People read this as a failover list, but Prometheus sends every alert to every entry. The port is 9093, not the gossip port.
 
   - id: third
+    only: long
     title: Stop the third app
     text: |-
       Now test the new list, and compare with the first app.
@@ -444,7 +447,7 @@ steps:
       - stop: {node: app-3}
       - run_until: {check: c5}
       - run_until: {check: c6}
-    moment: {on: {kind: notification.received, match: {instance: "app-3:8080"}}, highlight: [prometheus-1]}
+    moment: {highlight: [prometheus-1]}
     checks:
       - id: c5
         title: Both Alertmanagers receive the alert
@@ -494,6 +497,7 @@ steps:
           notes: The extra {{turn}} are gone. The feared duplicate does not come, because the log entry keeps alertmanager-2 quiet.
 
   - id: window
+    only: long
     title: A load balancer for people
     text: |-
       People should reach the web pages of the Alertmanagers under one address, even when one of the two is down.
@@ -532,7 +536,70 @@ steps:
           say: A load balancer is fine for silences, because gossip shares them.
           notes: Recall the first exercise. Some think that only position 0 accepts a silence, but any Alertmanager does.
 
+  - id: goal
+    title: "Survive the crash without a delay"
+    text: "Make sure that either Alertmanager can crash, and the other one still has every alert.\n\nYou may change the file of Prometheus: {{do edit prometheus-1 prometheus.yml}}. Then {{do reload prometheus-1}}.\n\n{{do play goal}} to send an alert and crash alertmanager-1."
+    takeaway: Prometheus must send every alert directly to every Alertmanager.
+    kind: challenge
+    evidence: {alert: Test}
+    prepare: [{start: alertmanager-1}, {start: alertmanager-2}, {wait: {workshop: 30s, classroom: 5s}}]
+    moves: {fewest: 1, only: [config.set, reload, restart], spare: [alertmanager-1, alertmanager-2]}
+    anchor: {kind: node.killed, at: alertmanager-1}
+    play:
+      title: "Play the test"
+      do:
+        - start: alertmanager-1
+        - wait: {workshop: 30s, classroom: 7s}
+        - alert.post: {at: prometheus-1, labels: {alertname: "Test{{attempt_suffix}}"}, lasts: 10m}
+        - wait: 2s
+        - kill: alertmanager-1
+    solve:
+      - config.set: {node: prometheus-1, file: /etc/prometheus/prometheus.yml, source: prometheus-with-list.yml}
+      - reload: {node: prometheus-1}
+      - play: {}
+      - run_until: {check: in-time}
+      - run_until: {check: either}
+    moment: {highlight: [prometheus-1]}
+    checks:
+      - id: both
+        title: "Both Alertmanagers had the alert"
+        points: 0
+        all:
+          - newest: {kind: alert.received, at: alertmanager-1, match: {alertname: "Test{{attempt_suffix}}"}}
+          - newest: {kind: alert.received, at: alertmanager-2, match: {alertname: "Test{{attempt_suffix}}"}}
+        eventually: {within: 1s}
+        pass: "Each of them had its own copy before the crash."
+        fail:
+          - when: {not: {config: {at: prometheus-1, file: /etc/prometheus/prometheus.yml, path: alerting, in_use: true}}}
+            say: You changed the file, but prometheus-1 has not read it yet. {{do reload prometheus-1}}.
+          - when: {config: {at: prometheus-1, file: /etc/prometheus/prometheus.yml, path: alerting, has: ":9094"}}
+            say: Port 9094 is for gossip. Alerts that are sent there are lost. Use the web port, 9093.
+          - say: "The alert did not reach both Alertmanagers before the crash. Where does prometheus-1 send its alerts?"
+      - id: in-time
+        title: "What the webhook receives"
+        points: 65
+        notification: {receiver: webhook, status: firing, match: {alertname: "Test{{attempt_suffix}}"}}
+        eventually: {within: {workshop: 25s, classroom: 10s}}
+        tolerance: 1s
+        pass: "{{from}} notified {{elapsed}} after the crash. It did not have to wait for a resend."
+        fail:
+          - say: "No notification arrived in time."
+      - id: either
+        title: A copy of your cluster survives failures
+        points: 0
+        drill: {trials: [{kill: alertmanager-1}, {kill: alertmanager-2}], promises: [notified, in-time, once]}
+        pass: Each alert arrived once, whichever Alertmanager was killed.
+    hints:
+      - {after: 60s, say: "Below `alerting`, the list `targets` says where alerts go. Prometheus sends each alert to every address in it."}
+      - {after: 2m, cost: 5, say: "Replace the balancer by `alertmanager-1:9093` and `alertmanager-2:9093`, one on each line."}
+
 finish:
+  card:
+    say: "A load balancer in front of Alertmanager leaves each alert with only one copy."
+    about: "In both runs, an alert fires, and then an Alertmanager crashes."
+    runs:
+      - {step: crash, title: "Before"}
+      - {step: goal, title: "After your repair"}
   text: |-
     Give Prometheus the address of every Alertmanager. On Kubernetes that means a headless service, because any other service is a load balancer, too.
 

@@ -1,9 +1,9 @@
-halab: 2
+halab: 5
 id: three-ways-to-leave
 title: Three ways to lose an Alertmanager
 locale: en
 level: beginner
-minutes: 9
+minutes: 8
 objectives:
   - Tell from its notifications whether an Alertmanager was stopped, killed or paused
   - Know what each of the three does to a notification that is due
@@ -13,7 +13,7 @@ picture: [log, phone]
 reveal:
   predict: {parts: [positions]}
   break-1: {nodes: [prometheus-1, app-1, app-2, app-3], parts: [faults, time, tabs]}
-  stop: {parts: [story, legend, try]}
+  stop: {parts: [legend, try]}
 
 # By its name alertmanager-1 is always at position 0. A crash is noticed only after the notification is due, so that
 # alertmanager-2 waits its turn.
@@ -139,6 +139,7 @@ narration:
 
 steps:
   - id: predict
+    only: long
     title: Predict
     text: |-
       Imagine that both Alertmanagers have received an alert. **alertmanager-1** is at position 0, so it will notify the webhook first. But then you take it away in one of three ways:
@@ -167,6 +168,7 @@ steps:
           notes: Take three votes and write them down. Many expect that the crash loses the notification, and that the freeze is harmless.
 
   - id: break-1
+    only: long
     title: Stop the first app
     text: |-
       {{do stop app-1}}.
@@ -200,6 +202,8 @@ steps:
           notes: Each test uses its own app and its own group. People expect an instant notification, but a new group waits {{group_wait}}.
 
   - id: stop
+    evidence: story
+    prepare: [{stop: app-1}, {run_until: {check: h1}}]
     title: Stop alertmanager-1
     text: |-
       Stop alertmanager-1 before it notifies the webhook. During a proper stop, it tells its peer that it leaves.
@@ -265,6 +269,7 @@ steps:
           notes: One notification arrives on time. The bar is easily mistaken for a failover delay, but it is the normal `group_wait`.
 
   - id: break-2
+    only: long
     title: Prepare the crash
     text: "The next test is a crash. {{do play break-2}}: the lab starts **alertmanager-1**, gives it time to get ready, and stops **app-2**."
     takeaway: Once an Alertmanager is back, Prometheus sends it alerts again.
@@ -303,6 +308,8 @@ steps:
           notes: Its fixed peer name gives it position 0 again. That is not the default. Without `--cluster.peer-name`, each start generates a new name.
 
   - id: crash
+    evidence: {alert: app-2}
+    prepare: [{start: alertmanager-1}, {wait: {workshop: 30s, classroom: 5s}}, {stop: app-2}, {run_until: {check: h2}}]
     title: Kill alertmanager-1
     text: |-
       Kill alertmanager-1 before it notifies the webhook. This time it cannot tell its peer.
@@ -366,6 +373,7 @@ steps:
           notes: The second bar is new. People take it for failure detection, but a missing log entry is all that the peer needs to send.
 
   - id: break-3
+    only: long
     title: Prepare the pause
     text: "The last test is a frozen Alertmanager. {{do play break-3}}: the lab starts **alertmanager-1**, gives it time to get ready, and stops **app-3**."
     takeaway: A start is enough to bring a crashed Alertmanager back.
@@ -403,6 +411,8 @@ steps:
           notes: A start is enough after a crash. People fear repeated notifications, but it gets the notification log from its peer.
 
   - id: sleep
+    evidence: story
+    prepare: [{start: alertmanager-1}, {wait: {workshop: 30s, classroom: 5s}}, {stop: app-3}, {run_until: {check: h3}}]
     title: Pause alertmanager-1
     text: |-
       Freeze alertmanager-1 before it notifies the webhook. In production, this happens when a host suspends a virtual machine.
@@ -458,6 +468,7 @@ steps:
           notes: Ask what alertmanager-1 does first. Most expect it to catch up on gossip, but its own flush is overdue, too.
 
   - id: wake
+    evidence: story
     title: Resume alertmanager-1
     text: |-
       1. {{do resume alertmanager-1}}.
@@ -470,7 +481,6 @@ steps:
     solve:
       - resume: {node: alertmanager-1}
       - run_until: {check: z3b}
-    moment: {on: {kind: notification.received, from: alertmanager-1}}
     # In the real program two threads race: one flushes, and one reads the gossip that has waited in the socket. Its log
     # does not tell of a notification that was not sent, so that is known only after a peer timeout.
     checks:
@@ -522,6 +532,8 @@ steps:
           notes: Compare the three results with the votes. People call the duplicate a bug, but Alertmanager prefers it to a lost notification.
 
   - id: why
+    evidence: story
+    only: long
     title: Compare the stop and the crash
     text: |-
       Both times, alertmanager-2 first waited {{group_wait}} for further alerts.
@@ -559,7 +571,52 @@ steps:
           say: The probe interval sets how often each Alertmanager checks on its peer.
           notes: Probes detect the crash. Until then, position 1 waits for `--cluster.peer-timeout`, 15 seconds by default. Shorter is not always better, because a late log entry then causes a duplicate.
 
+  - id: goal
+    title: "Make a crash cost less time"
+    text: "After a crash, alertmanager-2 waited {{turn}} for its peer before it notified. Your team finds that too long. Cut that wait at least in half, and cause no duplicates.\n\nYou may change flags: {{do flag NODE NAME=VALUE}}. Then {{do restart NODE}}.\n\n{{do play goal}} to send an alert and crash alertmanager-1."
+    takeaway: "The peer timeout is the price of a crash that nobody has noticed yet."
+    kind: challenge
+    evidence: {alert: Test}
+    moves: {fewest: 1, only: [args.set, restart]}
+    anchor: {kind: node.killed, at: alertmanager-1}
+    play:
+      title: "Play the test"
+      do:
+        - start: alertmanager-1
+        - wait: {workshop: 30s, classroom: 6s}
+        - alert.post: {at: prometheus-1, labels: {alertname: "Test{{attempt_suffix}}"}, lasts: 10m}
+        - wait: {workshop: 27s, classroom: 6s}
+        - kill: alertmanager-1
+    solve:
+      - args.set: {node: alertmanager-2, args: {cluster.peer-timeout: 1s}}
+      - restart: {node: alertmanager-2}
+      - play: {}
+      - run_until: {check: sooner}
+      - run_until: {check: single}
+    checks:
+      - id: sooner
+        title: "What the webhook receives"
+        points: 33
+        notification: {receiver: webhook, status: firing, match: {alertname: "Test{{attempt_suffix}}"}, from: alertmanager-2}
+        eventually: {within: {workshop: 11s, classroom: 3700ms}}
+        pass: "alertmanager-2 notified {{elapsed}} after the crash."
+        fail:
+          - say: "alertmanager-2 still waits too long for its peer. Remember that a changed flag needs a restart."
+      - id: single
+        title: "A copy of your cluster survives failures"
+        points: 0
+        drill: {trials: [{kill: alertmanager-2}], promises: [notified, once]}
+        pass: "While both Alertmanagers run, each alert still arrives once."
+    hints:
+      - {after: 60s, say: "The Alertmanager that waits is the one to change. Look for a flag whose value is {{turn}}."}
+      - {after: 2m, cost: 5, say: "Lower `--cluster.peer-timeout` on alertmanager-2. Leave enough time for gossip, such as one second."}
+
 finish:
+  card:
+    say: "The peer always takes over, but a crash makes it wait its turn first."
+    runs:
+      - {step: crash, title: "After a crash"}
+      - {step: goal, title: "After your repair"}
   text: |-
     The peer takes over in all three cases, but a notification can come late or twice:
 

@@ -1,9 +1,9 @@
-halab: 2
+halab: 5
 id: two-histories
 title: Two servers, two histories
 locale: en
 level: beginner
-minutes: 8
+minutes: 6
 objectives:
   - Find out what a graph shows after a server was stopped
   - Know what a second Prometheus gives you, and what it does not
@@ -13,9 +13,9 @@ picture: [samples]
 
 timings:
   workshop:
-    values: {scrape: 15 seconds, range: 1h, two_scrapes: 30, short: 45s}
+    values: {scrape: 15 seconds, range: 1h, short: 45s}
   classroom:
-    values: {scrape: second, range: 1h, two_scrapes: 2, short: 3s}
+    values: {scrape: second, range: 1h, short: 3s}
     files:
       /etc/prometheus/prometheus.yml: {global.scrape_interval: 1s}
 
@@ -73,6 +73,7 @@ narration:
 
 steps:
   - id: rate
+    only: long
     title: Count the scrapes
     text: "Both Prometheus servers have the same configuration: scrape the app every {{scrape}}. Do they share the work? {{do samples}}, and compare the two servers."
     takeaway: Two Prometheus servers do not share the work. They double the scrapes.
@@ -192,10 +193,13 @@ steps:
           - prom.target: {at: prometheus-2, instance: "app:8080", health: up}
           - node: {name: prometheus-1, state: stopped}
           - not: {event: {kind: node.started, at: prometheus-1}} # it may have seen the app down
+          - not: &hasSeenFailure {newest: {kind: target.down, at: prometheus-1}}
         pass: prometheus-2 has stored a sample for each failed scrape, too.
         fail:
           - when: {all: [{event: {kind: node.started, at: prometheus-1}}, {event: {kind: node.stopped, at: app}}]}
             say: prometheus-1 was started too early and may have seen the failure. {{do again}}, and leave prometheus-1 stopped.
+          - when: *hasSeenFailure
+            say: "prometheus-1 has already recorded a failure of the app, and keeps it. {{do again}}, and choose another order."
     hints:
       - {after: 45s, say: "A server that is stopped scrapes nothing. Stop **prometheus-1**, then stop **app**, and start **app** again a few seconds later."}
     demo:
@@ -252,6 +256,7 @@ steps:
           notes: Return to the vote. The app cannot fill the gap either, because it exposes only current values.
 
   - id: predict
+    only: long
     title: Predict the chart
     text: |-
       On call you see charts, not single samples. The metric `up` is 1 if a scrape worked, and 0 if it failed.
@@ -285,6 +290,7 @@ steps:
           notes: Let the room vote. Most people expect the gap that they see here.
 
   - id: ask
+    only: long
     page: expression
     title: Draw both histories
     text: |-
@@ -313,12 +319,6 @@ steps:
           is: one
           instead:
             gap: {event: {kind: node.wiped, at: prometheus-1}}
-            zero: # the value of “up” at the moments when its newest sample was old
-              prom.query:
-                at: prometheus-1
-                expr: 'min_over_time((up{job="app"} and time() - timestamp(up{job="app"}) > {{two_scrapes}})[{{range}}:5s])'
-                op: "=="
-                value: 0
           wrong:
             gap: A gap opens only 5 minutes after the last sample. Look at the time right after the stop.
             zero: &otherChart The chart of prometheus-1 shows something else there. Check the server and the range, and draw it again.
@@ -350,6 +350,7 @@ steps:
           notes: A query takes the newest sample of the last 5 minutes. This is no interpolation, and nothing came from prometheus-2.
 
   - id: moment
+    only: long
     page: expression
     title: Make the hole visible
     text: |-
@@ -388,6 +389,7 @@ steps:
           notes: This query reveals the gap, and so does `count_over_time(up[{{short}}])`. People try `up == 0`, but a stopped server has no failed scrapes.
 
   - id: source
+    only: long
     title: Explain the line
     text: prometheus-1 has no samples for the time in which it was stopped. Still, the chart of `up` goes on there.
     takeaway: By default, a query looks back up to 5 minutes for a sample.
@@ -420,6 +422,7 @@ steps:
       scenes: []
 
   - id: dashboard
+    only: long
     title: One dashboard for both
     text: A colleague puts a load balancer in front of both servers. It sends each query to the next server in turn. A dashboard uses its address.
     takeaway: A load balancer switches between the two histories. It does not merge them.
@@ -458,7 +461,41 @@ steps:
           say: "There are still two histories: one with a gap, and one with the outage."
           notes: Each query gets one of these rows, which explains the opening. Sticky sessions stop the switching, but fill no gap.
 
+  - id: goal
+    title: "Restart both without a blind spot"
+    text: "Both servers need a restart for an update. Restart them so that at every moment at least one of them scrapes the app.\n\nFor each, {{do restart NODE}}. {{do samples}} to see who is scraping."
+    takeaway: "Restart the second server only when the first one scrapes again."
+    kind: challenge
+    moves: {fewest: 2, only: [restart, stop, start], spare: app}
+    lost:
+      - when:
+          all:
+            - any: [{not: {node: {name: prometheus-1, state: running}}}, {not: {prom.target: {at: prometheus-1, instance: "app:8080", health: up}}}]
+            - any: [{not: {node: {name: prometheus-2, state: running}}}, {not: {prom.target: {at: prometheus-2, instance: "app:8080", health: up}}}]
+        say: "For a moment, neither server scraped the app. A server that has just started needs a few seconds before its first scrape."
+    solve:
+      - restart: {node: prometheus-1}
+      - wait: {workshop: 30s, classroom: 9s}
+      - restart: {node: prometheus-2}
+      - run_until: {check: updated}
+    checks:
+      - id: updated
+        title: "Both have restarted and scrape again"
+        points: 80
+        all:
+          - event: {kind: node.started, at: prometheus-1}
+          - event: {kind: node.started, at: prometheus-2}
+          - prom.target: {at: [prometheus-1, prometheus-2], instance: "app:8080", health: up}
+        pass: "Each history has a hole, but not at the same time. Together, they have missed nothing."
+    hints:
+      - {after: 60s, say: "Restart one server, and wait until its row has new samples. Then restart the other one."}
+
 finish:
+  card:
+    say: "Each Prometheus has its own history, and never fills its holes from the other."
+    runs:
+      - {step: gap, title: "One server misses a failure"}
+      - {step: goal, title: "Your two restarts"}
   text: |-
     Two Prometheus servers have two separate histories, and each history has its own gaps. Graphs draw a line across gaps of less than 5 minutes. `count_over_time` reveals them.
 

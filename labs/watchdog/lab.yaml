@@ -1,9 +1,9 @@
-halab: 2
+halab: 5
 id: watchdog
 title: A heartbeat for your monitoring
 locale: en
 level: intermediate
-minutes: 9
+minutes: 7
 objectives:
   - Know what a heartbeat alert proves, and how it ends
   - Know how long it takes to notice that the monitoring has failed
@@ -96,6 +96,7 @@ narration:
 
 steps:
   - id: count
+    only: long
     page: config
     title: Find the rhythm
     text: |-
@@ -127,6 +128,7 @@ steps:
       scenes: []
 
   - id: predict
+    only: long
     title: Predict
     text: |-
       You will break this monitoring in two ways. What does the webhook receive then?
@@ -176,6 +178,25 @@ steps:
           headline: And without Alertmanager?
           lead: Both Prometheus servers keep running.
           notes: Vote again. Some expect a last notification when Alertmanager shuts down.
+
+  - id: guess
+    only: short
+    title: Predict
+    text: "If your monitoring fails, it cannot tell you. So it sends a *heartbeat* while it works: the alert `Watchdog` always fires, and reaches the webhook every {{beat}}.\n\nYou will stop the servers one by one."
+    kind: predict
+    solve:
+      - answer: {id: ending, value: resolved}
+    checks:
+      - id: guessed
+        title: Without Prometheus
+        points: 5
+        answer:
+          id: ending
+          ask: Both Prometheus servers fail. What arrives?
+          choices: *ends
+          one_of: [nothing, resolved, forever]
+          truth: {choice: resolved, check: c3}
+        pass: Noted.
 
   - id: one
     title: How much can fail?
@@ -280,6 +301,7 @@ steps:
           notes: Alertmanager kept the alert until it expired, which takes up to 4 minutes by default. “Resolved” sounds good, but here it means that nobody sends the alert.
 
   - id: meaning
+    only: long
     title: What “resolved” means here
     text: |-
       The last notification says that the alert `Watchdog` is resolved.
@@ -310,6 +332,7 @@ steps:
       scenes: []
 
   - id: back
+    only: long
     title: Repair the monitoring
     text: |-
       Start each stopped server: {{do start NODE}}. How long does it take until the heartbeat is back?
@@ -359,6 +382,7 @@ steps:
           notes: The heartbeat does not return at once. Prometheus must first find its Alertmanagers and evaluate the rule.
 
   - id: half
+    only: long
     title: Measure a harmless gap
     text: |-
       A service outside raises an alarm when a heartbeat is late. But the crash of one Alertmanager should not wake anybody. How late can that make a heartbeat?
@@ -402,6 +426,7 @@ steps:
           notes: There was no election. Its notification log simply showed that a reminder was due.
 
   - id: silence
+    only: long
     title: Stop the last Alertmanager
     text: "Stop the Alertmanager that is still running: {{do stop NODE}}. Watch **webhook**: how does the heartbeat end this time?"
     takeaway: Without an Alertmanager, nothing reports the failure. The heartbeat just stops.
@@ -443,6 +468,7 @@ steps:
   # The longest gap after a kill of one Alertmanager, at moments drawn by chance. classroom: 9.0 s, simulated (60 kills)
   # and with Alertmanager 0.33 (6 kills). workshop: 90 s, simulated (18 kills). A kill of one Prometheus made no gap.
   - id: limit
+    only: long
     title: Choose the limit
     text: |-
       The service outside raises an alarm when no heartbeat has arrived for some time. Measure how long it must wait. One interval is {{beat}}.
@@ -513,7 +539,50 @@ steps:
           say: After the crash, the gap between two heartbeats is about twice as long.
           notes: Ask which limit the service outside should have. Many choose 1.5 intervals, which would wake somebody here. Three leave a margin.
 
+  - id: goal
+    title: "End the heartbeat without a word"
+    text: "All servers are running again. Without Prometheus, the heartbeat ended with “resolved”. Now make it end without any notification at all.\n\nLeave the Prometheus servers and the webhook alone. {{do faults}} to see what you can do. {{do play goal}} to listen for three heartbeats."
+    takeaway: "A heartbeat can simply stop. Only a service outside notices that."
+    kind: challenge
+    prepare:
+      - start: prometheus-1
+      - start: prometheus-2
+      - start: alertmanager-1
+      - start: alertmanager-2
+      - run_until: {check: c7}
+      - run_until: {check: c4}
+    moves: {fewest: 1, spare: [prometheus-1, prometheus-2, webhook]}
+    anchor: {kind: config.reloaded, at: prometheus-1}
+    play:
+      title: "Play the test"
+      do: [{wait: 1s}, {reload: prometheus-1}] # the reload changes nothing, and starts the clock
+    solve:
+      - silence.create: {at: alertmanager-1, match: {alertname: Watchdog}, for: 2h, comment: planned work}
+      - play: {}
+      - run_until: {check: mute}
+    ways:
+      - when: {event: {kind: silence.created}}
+        say: "**You silenced the heartbeat.** A silence that is too wide does that by accident, so the service outside reports it, too."
+      - when: {node: {name: [alertmanager-1, alertmanager-2], state: away}}
+        say: "**You took away both Alertmanagers.** Nothing was left to report that."
+    checks:
+      - id: mute
+        title: What the webhook receives
+        points: 55
+        notification: {receiver: webhook}
+        never: {until: {workshop: 3m, classroom: 12s}}
+        pass: "Nothing arrived, not even “resolved”."
+        fail:
+          - say: "The webhook still receives notifications. Either Alertmanager can send them alone."
+    hints:
+      - {after: 60s, say: "“Resolved” came from an Alertmanager. What keeps both of them from sending?"}
+
 finish:
+  card:
+    say: "Dead monitoring cannot report itself, so a service outside must wait for its heartbeat."
+    runs:
+      - {step: both, title: Without Prometheus}
+      - {step: goal, title: "After your action"}
   text: |-
     If no notification arrives, either everything works, or nobody is left to notify you. One rule, one route and one service outside tell you which one it is.
 

@@ -13998,14 +13998,6 @@ hochverfügbar</translation>
         <translation>%1 hat %2 benachrichtigt, dass %3 feuert und %4 „resolved“ ist.</translation>
     </message>
     <message>
-        <source>You see the deciding moment, at %1: %2</source>
-        <translation>Du siehst den entscheidenden Moment, bei %1: %2</translation>
-    </message>
-    <message>
-        <source>You see the deciding moment, at %1, %2 after this: %3</source>
-        <translation>Du siehst den entscheidenden Moment, bei %1, %2 nach diesem Ereignis: %3</translation>
-    </message>
-    <message>
         <source>firing: %1; resolved: %2</source>
         <comment>the alerts of a notification</comment>
         <translation>„firing“: %1; „resolved“: %2</translation>
@@ -14728,6 +14720,83 @@ hochverfügbar</translation>
     <message>
         <source>%1 (urgent)</source>
         <translation>%1 (dringend)</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1: %2</translation>
+    </message>
+    <message>
+        <source>Your actions: %1</source>
+        <translation>Deine Aktionen: %1</translation>
+    </message>
+    <message>
+        <source>Reach a goal alone (optional): `halab run %1 --part=goal`</source>
+        <translation>Ein Ziel allein erreichen (freiwillig): `halab run %1 --part=goal`</translation>
+    </message>
+    <message>
+        <source>Go deeper (optional): `halab run %1 --part=long`</source>
+        <translation>Vertiefen (freiwillig): `halab run %1 --part=long`</translation>
+    </message>
+    <message>
+        <source>no notification</source>
+        <translation>keine Benachrichtigung</translation>
+    </message>
+    <message>
+        <source>Show alerts</source>
+        <translation>Alarme zeigen</translation>
+    </message>
+    <message>
+        <source>Show targets</source>
+        <translation>Targets zeigen</translation>
+    </message>
+    <message>
+        <source>Show the cluster</source>
+        <translation>Cluster zeigen</translation>
+    </message>
+    <message>
+        <source>Show what arrived</source>
+        <translation>Eingänge zeigen</translation>
+    </message>
+    <message>
+        <source>Show the log</source>
+        <translation>Log zeigen</translation>
+    </message>
+    <message>
+        <source>Show the configuration</source>
+        <translation>Konfiguration zeigen</translation>
+    </message>
+    <message>
+        <source>Edit the configuration</source>
+        <translation>Konfiguration ändern</translation>
+    </message>
+    <message>
+        <source>Change the flag…</source>
+        <translation>Flag ändern…</translation>
+    </message>
+    <message>
+        <source>Cut the link</source>
+        <translation>Verbindung trennen</translation>
+    </message>
+    <message>
+        <source>Press *%2* on %1, for its link to %3</source>
+        <translation>Drücke *%2* auf %1, für die Verbindung zu %3</translation>
+    </message>
+    <message>
+        <source>The lab is still preparing this step. Try again in a moment.</source>
+        <translation>Das Lab bereitet diesen Schritt noch vor. Versuche es gleich noch einmal.</translation>
+    </message>
+    <message>
+        <source>You see the cluster as it was when this step passed, at %1.</source>
+        <translation>Du siehst den Cluster, wie er war, als dieser Schritt gelang, um %1.</translation>
+    </message>
+    <message>
+        <source>%1 firing, %2 resolved</source>
+        <comment>notifications</comment>
+        <translation>%1 firing, %2 resolved</translation>
+    </message>
+    <message>
+        <source>%1, after %2</source>
+        <translation>%1, nach %2</translation>
     </message>
 </context>
 <context>
@@ -17728,6 +17797,25 @@ HA Lab hat keine Schrift, die sie drucken kann. Ein Bericht als Webseite behält
     </message>
 </context>
 <context>
+    <name>halab::app::CardCollection</name>
+    <message>
+        <source>My cards</source>
+        <translation>Meine Karten</translation>
+    </message>
+    <message>
+        <source>Save as PDF…</source>
+        <translation>Als PDF speichern…</translation>
+    </message>
+    <message>
+        <source>Close</source>
+        <translation>Schließen</translation>
+    </message>
+    <message>
+        <source>PDF (*.pdf)</source>
+        <translation>PDF (*.pdf)</translation>
+    </message>
+</context>
+<context>
     <name>halab::app::CardList</name>
     <message>
         <source>and %1 more</source>
@@ -20197,6 +20285,22 @@ Ziehen Sie dann vom Punkt eines Prometheus zu einem Alertmanager.</translation>
         <source>What to remember</source>
         <translation>Zum Merken</translation>
     </message>
+    <message>
+        <source>Reach a goal alone (optional)</source>
+        <translation>Ein Ziel allein erreichen (freiwillig)</translation>
+    </message>
+    <message>
+        <source>Go deeper (optional)</source>
+        <translation>Vertiefen (freiwillig)</translation>
+    </message>
+    <message>
+        <source>Open the long version of this lab, which has more experiments and questions</source>
+        <translation>Die lange Fassung dieses Labs öffnen, mit mehr Versuchen und Fragen</translation>
+    </message>
+    <message>
+        <source>All my cards</source>
+        <translation>Alle meine Karten</translation>
+    </message>
 </context>
 <context>
     <name>halab::app::FirePanel</name>
@@ -20362,6 +20466,25 @@ Ziehen Sie dann vom Punkt eines Prometheus zu einem Alertmanager.</translation>
     </message>
 </context>
 <context>
+    <name>halab::app::FlagForm</name>
+    <message>
+        <source>not set</source>
+        <translation>nicht gesetzt</translation>
+    </message>
+    <message>
+        <source>Set the flag</source>
+        <translation>Flag setzen</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>Abbrechen</translation>
+    </message>
+    <message>
+        <source>The node reads it at its next start.</source>
+        <translation>Der Knoten liest es beim nächsten Start.</translation>
+    </message>
+</context>
+<context>
     <name>halab::app::FlagList</name>
     <message>
         <source>Flags</source>
@@ -20460,6 +20583,10 @@ Ziehen Sie dann vom Punkt eines Prometheus zu einem Alertmanager.</translation>
         <source>%1: %2</source>
         <comment>a machine, and what is done to it</comment>
         <translation>%1: %2</translation>
+    </message>
+    <message>
+        <source>The lab is preparing this step.</source>
+        <translation>Das Lab bereitet diesen Schritt vor.</translation>
     </message>
 </context>
 <context>
@@ -20707,6 +20834,30 @@ Ziehen Sie dann vom Punkt eines Prometheus zu einem Alertmanager.</translation>
     <message>
         <source>Take an incident</source>
         <translation>Vorfall übernehmen</translation>
+    </message>
+    <message>
+        <source>Do you still know it?</source>
+        <translation>Weißt du es noch?</translation>
+    </message>
+    <message>
+        <source>Reach the goal of “%1” again, with other names and times.</source>
+        <translation>Erreiche das Ziel von „%1“ noch einmal, mit anderen Namen und Zeiten.</translation>
+    </message>
+    <message>
+        <source>Prologue</source>
+        <translation>Prolog</translation>
+    </message>
+    <message>
+        <source>Lab %1 of %2 on the main path</source>
+        <translation>Lab %1 von %2 auf dem Hauptweg</translation>
+    </message>
+    <message>
+        <source>Try it again</source>
+        <translation>Noch einmal versuchen</translation>
+    </message>
+    <message>
+        <source>All my cards</source>
+        <translation>Alle meine Karten</translation>
     </message>
 </context>
 <context>
@@ -21027,6 +21178,21 @@ Ziehen Sie dann vom Punkt eines Prometheus zu einem Alertmanager.</translation>
     <message>
         <source>The trial is being recorded. It opens in a few seconds.</source>
         <translation>Der Lauf wird aufgezeichnet. Er öffnet sich in wenigen Sekunden.</translation>
+    </message>
+</context>
+<context>
+    <name>halab::app::LabEnding</name>
+    <message>
+        <source>WHAT YOU SHOWED</source>
+        <translation>WAS DU GEZEIGT HAST</translation>
+    </message>
+    <message>
+        <source>Show the cluster</source>
+        <translation>Cluster zeigen</translation>
+    </message>
+    <message>
+        <source>The card of this lab</source>
+        <translation>Die Karte dieses Labs</translation>
     </message>
 </context>
 <context>
@@ -24543,6 +24709,10 @@ Firing: Alarme, die in Prometheus gerade firing sind.</translation>
         <source>The lab replayed your finished steps. Silences, names and times can differ from those that you saw.</source>
         <translation>Das Lab hat deine erledigten Schritte nachgespielt. Silences, Namen und Zeiten können von denen abweichen, die du gesehen hast.</translation>
     </message>
+    <message>
+        <source>YOUR GOAL</source>
+        <translation>DEIN ZIEL</translation>
+    </message>
 </context>
 <context>
     <name>halab::app::StepSegment</name>
@@ -24917,6 +25087,17 @@ Zum Ansehen klicken</translation>
     <message>
         <source>More pages</source>
         <translation>Weitere Seiten</translation>
+    </message>
+</context>
+<context>
+    <name>halab::app::TakeawayView</name>
+    <message>
+        <source>YOUR CHANGE</source>
+        <translation>DEINE ÄNDERUNG</translation>
+    </message>
+    <message>
+        <source>Your actions: %1</source>
+        <translation>Deine Aktionen: %1</translation>
     </message>
 </context>
 <context>

@@ -13998,14 +13998,6 @@ en haute disponibilité</translation>
         <translation>%1 a notifié à %2 que %3 est active et que %4 est résolue.</translation>
     </message>
     <message>
-        <source>You see the deciding moment, at %1: %2</source>
-        <translation>Vous voyez le moment décisif, à %1&#xa0;: %2</translation>
-    </message>
-    <message>
-        <source>You see the deciding moment, at %1, %2 after this: %3</source>
-        <translation>Vous voyez le moment décisif, à %1, %2 après ceci&#xa0;: %3</translation>
-    </message>
-    <message>
         <source>firing: %1; resolved: %2</source>
         <comment>the alerts of a notification</comment>
         <translation>actives&#xa0;: %1&#xa0;; résolues&#xa0;: %2</translation>
@@ -14691,7 +14683,7 @@ en haute disponibilité</translation>
     </message>
     <message>
         <source>The copy of %1 would differ from it in “%2”.</source>
-        <translation>La copie de %1 en différerait par « %2 ».</translation>
+        <translation>La copie de %1 en différerait par «&#xa0;%2&#xa0;».</translation>
     </message>
     <message>
         <source>%1 would write to the data folder of %2.</source>
@@ -14728,6 +14720,83 @@ en haute disponibilité</translation>
     <message>
         <source>%1 (urgent)</source>
         <translation>%1 (urgent)</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1&#xa0;: %2</translation>
+    </message>
+    <message>
+        <source>Your actions: %1</source>
+        <translation>Vos actions&#xa0;: %1</translation>
+    </message>
+    <message>
+        <source>Reach a goal alone (optional): `halab run %1 --part=goal`</source>
+        <translation>Atteindre un objectif seul (facultatif)&#xa0;: `halab run %1 --part=goal`</translation>
+    </message>
+    <message>
+        <source>Go deeper (optional): `halab run %1 --part=long`</source>
+        <translation>Approfondir (facultatif)&#xa0;: `halab run %1 --part=long`</translation>
+    </message>
+    <message>
+        <source>no notification</source>
+        <translation>aucune notification</translation>
+    </message>
+    <message>
+        <source>Show alerts</source>
+        <translation>Voir les alertes</translation>
+    </message>
+    <message>
+        <source>Show targets</source>
+        <translation>Voir les cibles</translation>
+    </message>
+    <message>
+        <source>Show the cluster</source>
+        <translation>Voir le cluster</translation>
+    </message>
+    <message>
+        <source>Show what arrived</source>
+        <translation>Voir les arrivées</translation>
+    </message>
+    <message>
+        <source>Show the log</source>
+        <translation>Voir le journal</translation>
+    </message>
+    <message>
+        <source>Show the configuration</source>
+        <translation>Voir la configuration</translation>
+    </message>
+    <message>
+        <source>Edit the configuration</source>
+        <translation>Modifier la configuration</translation>
+    </message>
+    <message>
+        <source>Change the flag…</source>
+        <translation>Modifier l&apos;option…</translation>
+    </message>
+    <message>
+        <source>Cut the link</source>
+        <translation>Couper le lien</translation>
+    </message>
+    <message>
+        <source>Press *%2* on %1, for its link to %3</source>
+        <translation>Appuyez sur *%2* sur %1, pour son lien vers %3</translation>
+    </message>
+    <message>
+        <source>The lab is still preparing this step. Try again in a moment.</source>
+        <translation>Le lab prépare encore cette étape. Réessayez dans un instant.</translation>
+    </message>
+    <message>
+        <source>You see the cluster as it was when this step passed, at %1.</source>
+        <translation>Vous voyez le cluster tel qu&apos;il était à la réussite de cette étape, à %1.</translation>
+    </message>
+    <message>
+        <source>%1 firing, %2 resolved</source>
+        <comment>notifications</comment>
+        <translation>%1 firing, %2 resolved</translation>
+    </message>
+    <message>
+        <source>%1, after %2</source>
+        <translation>%1, après %2</translation>
     </message>
 </context>
 <context>
@@ -17728,6 +17797,25 @@ HA Lab n&apos;a pas de police capable de les imprimer. Un rapport sous forme de 
     </message>
 </context>
 <context>
+    <name>halab::app::CardCollection</name>
+    <message>
+        <source>My cards</source>
+        <translation>Mes fiches</translation>
+    </message>
+    <message>
+        <source>Save as PDF…</source>
+        <translation>Enregistrer en PDF…</translation>
+    </message>
+    <message>
+        <source>Close</source>
+        <translation>Fermer</translation>
+    </message>
+    <message>
+        <source>PDF (*.pdf)</source>
+        <translation>PDF (*.pdf)</translation>
+    </message>
+</context>
+<context>
     <name>halab::app::CardList</name>
     <message>
         <source>and %1 more</source>
@@ -20197,6 +20285,22 @@ Faites ensuite glisser le point d’un Prometheus vers un Alertmanager.</transla
         <source>What to remember</source>
         <translation>À retenir</translation>
     </message>
+    <message>
+        <source>Reach a goal alone (optional)</source>
+        <translation>Atteindre un objectif seul (facultatif)</translation>
+    </message>
+    <message>
+        <source>Go deeper (optional)</source>
+        <translation>Approfondir (facultatif)</translation>
+    </message>
+    <message>
+        <source>Open the long version of this lab, which has more experiments and questions</source>
+        <translation>Ouvrir la version longue de ce lab, qui a plus d&apos;expériences et de questions</translation>
+    </message>
+    <message>
+        <source>All my cards</source>
+        <translation>Toutes mes fiches</translation>
+    </message>
 </context>
 <context>
     <name>halab::app::FirePanel</name>
@@ -20362,6 +20466,25 @@ Faites ensuite glisser le point d’un Prometheus vers un Alertmanager.</transla
     </message>
 </context>
 <context>
+    <name>halab::app::FlagForm</name>
+    <message>
+        <source>not set</source>
+        <translation>non définie</translation>
+    </message>
+    <message>
+        <source>Set the flag</source>
+        <translation>Définir l&apos;option</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>Annuler</translation>
+    </message>
+    <message>
+        <source>The node reads it at its next start.</source>
+        <translation>Le nœud la lit à son prochain démarrage.</translation>
+    </message>
+</context>
+<context>
     <name>halab::app::FlagList</name>
     <message>
         <source>Flags</source>
@@ -20460,6 +20583,10 @@ Faites ensuite glisser le point d’un Prometheus vers un Alertmanager.</transla
         <source>%1: %2</source>
         <comment>a machine, and what is done to it</comment>
         <translation>%1 : %2</translation>
+    </message>
+    <message>
+        <source>The lab is preparing this step.</source>
+        <translation>Le lab prépare cette étape.</translation>
     </message>
 </context>
 <context>
@@ -20707,6 +20834,30 @@ Faites ensuite glisser le point d’un Prometheus vers un Alertmanager.</transla
     <message>
         <source>Take an incident</source>
         <translation>Prendre un incident</translation>
+    </message>
+    <message>
+        <source>Do you still know it?</source>
+        <translation>Vous en souvenez-vous&#xa0;?</translation>
+    </message>
+    <message>
+        <source>Reach the goal of “%1” again, with other names and times.</source>
+        <translation>Atteignez de nouveau l&apos;objectif de «&#xa0;%1&#xa0;», avec d&apos;autres noms et d&apos;autres durées.</translation>
+    </message>
+    <message>
+        <source>Prologue</source>
+        <translation>Prologue</translation>
+    </message>
+    <message>
+        <source>Lab %1 of %2 on the main path</source>
+        <translation>Lab %1 sur %2 du parcours principal</translation>
+    </message>
+    <message>
+        <source>Try it again</source>
+        <translation>Réessayer</translation>
+    </message>
+    <message>
+        <source>All my cards</source>
+        <translation>Toutes mes fiches</translation>
     </message>
 </context>
 <context>
@@ -21027,6 +21178,21 @@ Faites ensuite glisser le point d’un Prometheus vers un Alertmanager.</transla
     <message>
         <source>The trial is being recorded. It opens in a few seconds.</source>
         <translation>L&apos;essai est en cours d&apos;enregistrement. Il s&apos;ouvre dans quelques secondes.</translation>
+    </message>
+</context>
+<context>
+    <name>halab::app::LabEnding</name>
+    <message>
+        <source>WHAT YOU SHOWED</source>
+        <translation>CE QUE VOUS AVEZ MONTRÉ</translation>
+    </message>
+    <message>
+        <source>Show the cluster</source>
+        <translation>Voir le cluster</translation>
+    </message>
+    <message>
+        <source>The card of this lab</source>
+        <translation>La fiche de ce lab</translation>
     </message>
 </context>
 <context>
@@ -24543,6 +24709,10 @@ Firing : alertes actuellement firing dans Prometheus.</translation>
         <source>The lab replayed your finished steps. Silences, names and times can differ from those that you saw.</source>
         <translation>Le lab a rejoué vos étapes terminées. Les silences, les noms et les durées peuvent différer de ceux que vous avez vus.</translation>
     </message>
+    <message>
+        <source>YOUR GOAL</source>
+        <translation>VOTRE OBJECTIF</translation>
+    </message>
 </context>
 <context>
     <name>halab::app::StepSegment</name>
@@ -24917,6 +25087,17 @@ Cliquez pour revoir</translation>
     <message>
         <source>More pages</source>
         <translation>Plus de pages</translation>
+    </message>
+</context>
+<context>
+    <name>halab::app::TakeawayView</name>
+    <message>
+        <source>YOUR CHANGE</source>
+        <translation>VOTRE MODIFICATION</translation>
+    </message>
+    <message>
+        <source>Your actions: %1</source>
+        <translation>Vos actions&#xa0;: %1</translation>
     </message>
 </context>
 <context>

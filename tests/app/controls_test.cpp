@@ -43,7 +43,8 @@ private Q_SLOTS:
     {
         LabWindow lab;
         Student student(lab.window());
-        QVERIFY(student.tabToName(QStringLiteral("lab:silence-sync")));
+        QVERIFY(student.tabToName(QStringLiteral("lab:why-two")));
+        student.key(Qt::Key_Down);
         student.key(Qt::Key_Return);
         QVERIFY(lab.window().isInLab());
         QVERIFY2(student.reaches(QStringLiteral("create")), student.story());

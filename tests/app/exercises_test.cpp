@@ -60,7 +60,8 @@ private Q_SLOTS:
     void silenceTravelsByKeyboard()
     {
         Student student(m_window->window());
-        QVERIFY(student.tabToName(QStringLiteral("lab:silence-sync")));
+        QVERIFY(student.tabToName(QStringLiteral("lab:why-two")));
+        student.key(Qt::Key_Down);
         student.key(Qt::Key_Space);
         QVERIFY2(student.reaches(QStringLiteral("create")), student.story());
         goToPicture(student);
@@ -125,7 +126,8 @@ private Q_SLOTS:
     void losesOnePrometheusByKeyboard()
     {
         Student student(m_window->window());
-        QVERIFY(student.tabToName(QStringLiteral("lab:silence-sync")));
+        QVERIFY(student.tabToName(QStringLiteral("lab:why-two")));
+        student.key(Qt::Key_Down);
         student.key(Qt::Key_Down);
         student.key(Qt::Key_Space);
         QVERIFY2(student.reaches(QStringLiteral("predict")), student.story());

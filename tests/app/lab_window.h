@@ -54,6 +54,8 @@ public:
             QSettings().setValue(details, true); // lesson_layout_test.cpp is about the view without them
         if (const auto everything = QStringLiteral("showEverything"); !QSettings().contains(everything))
             QSettings().setValue(everything, true); // calm_view_test.cpp is about the calm view
+        if (const auto way = QStringLiteral("course/way"); !QSettings().contains(way))
+            QSettings().setValue(way, QString()); // takeaway_test.cpp is about the main path
         if (!offersInterruptedClasses)
             for (const auto& draft : app::DraftFile::findAbandoned(app::DraftFile::Kind::Class))
                 draft->remove();

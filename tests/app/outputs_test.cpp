@@ -78,11 +78,11 @@ steps:
     void listsLabsForPipesAndTerminals()
     {
         auto piped = runShell(QStringLiteral("$HALAB labs | cat"));
-        QVERIFY2(piped.out.startsWith(QStringLiteral("silence-sync ")) && !piped.out.contains(QStringLiteral("\n\n")) &&
+        QVERIFY2(piped.out.startsWith(QStringLiteral("why-two ")) && !piped.out.contains(QStringLiteral("\n\n")) &&
                 !piped.out.contains(QStringLiteral("Foundations")),
             piped.diagnostics());
         auto terminal = runShell(QStringLiteral("script -qec \"$HALAB labs\" /dev/null < /dev/null"));
-        QVERIFY2(terminal.out.remove(u'\r').startsWith(QStringLiteral("Foundations\n   1  One silence ")),
+        QVERIFY2(terminal.out.remove(u'\r').startsWith(QStringLiteral("Foundations\n   0  Why two? ")),
             terminal.diagnostics());
     }
 

@@ -24,7 +24,7 @@ inline void playLab(const QString& name,
     const std::function<void(const lab::Snapshot&, const std::vector<Event>&)>& onSnapshot,
     const std::function<void(lab::Session&)>& onFinished = {},
     const std::function<void(lab::Session&)>& onKeyEvent = {},
-    const std::function<bool(lab::Session&)>& beforeSecond = {})
+    const std::function<bool(lab::Session&)>& beforeSecond = {}, lab::LabPart part = lab::LabPart::Long)
 {
     const auto labs = qEnvironmentVariable("HALAB_SOURCE_DIR", QStringLiteral(".")) + QStringLiteral("/labs/");
     std::vector<Event> events;
@@ -34,12 +34,14 @@ inline void playLab(const QString& name,
         .timing = "classroom",
         .headless = true,
         .solveCounts = true,
-        .listener = [&](const Event& event) {
-            events.push_back(event);
-            hasKeyEvent = hasKeyEvent ||
-                (onKeyEvent &&
-                    (lab::storyKindOf(event) || event.kind == kind::nflogMerged || event.kind == kind::stepPassed));
-        }});
+        .listener =
+            [&](const Event& event) {
+                events.push_back(event);
+                hasKeyEvent = hasKeyEvent ||
+                    (onKeyEvent &&
+                        (lab::storyKindOf(event) || event.kind == kind::nflogMerged || event.kind == kind::stepPassed));
+            },
+        .part = part});
     QVERIFY2(opened.has_value(), opened ? "" : opened.error().toString().c_str());
     auto& session = **opened;
     const auto& runner = session.runner();
@@ -48,10 +50,12 @@ inline void playLab(const QString& name,
     bool isHeld = false;
     Time nextSecond = zeroTime;
     const auto isNewStep = [&] {
-        return runner.isReady() && runner.currentStep() > solved && !session.isSolving() && !isHeld;
+        return runner.isReady() && runner.currentStep() > solved && !session.isSolving() && !isHeld &&
+            !runner.isPreparing();
     };
     while (session.world().now() - session.startedAt() < playTimeMax && !runner.isFinished()) {
-        if (beforeSecond && runner.isReady() && (session.world().now() >= nextSecond || isNewStep())) {
+        if (beforeSecond && runner.isReady() && !runner.isPreparing() &&
+            (session.world().now() >= nextSecond || isNewStep())) {
             nextSecond = session.world().now() + std::chrono::seconds{1};
             isHeld = beforeSecond(session);
         }

@@ -94,7 +94,7 @@ private Q_SLOTS:
         m_terminal->enter("expire alertmanager-1");
         finishStep("Step 4 of 4");
         m_terminal->enter("play");
-        finishStep("Passed: 100 of 100 points Next: `halab run 2` restored, 0");
+        finishStep("--part=goal` Next: `halab run 2` restored, 0");
         verifyNoRowIsWrapped(80, "Exercise 1");
     }
 
@@ -138,7 +138,7 @@ private Q_SLOTS:
             "printf 'Editing, type a label: '; read -r label\n"
             "sed -i \"/^alerting:/a\\\\  alert_relabel_configs: [{action: labeldrop, regex: $label}]\" \"$1\"\n");
         editor.close();
-        start("EDITOR='sh editor.sh' halab run 6 --speed=5");
+        start("EDITOR='sh editor.sh' halab run 6 --part=long --speed=5");
         WAIT_FOR("Step 1 of 5");
         choose("One alert");
         WAIT_FOR("How many notifications");

@@ -25,6 +25,7 @@ public:
         halab::lab::SavedRun resume = {};
         std::uint64_t seed = 0;
         std::string ownFolder = {};
+        halab::lab::LabPart part = halab::lab::LabPart::Long;
     };
 
     static std::string courseLab(const std::string& name)
@@ -44,7 +45,8 @@ public:
                                               .runtime = "simulated",
                                               .timing = options.timing,
                                               .seed = options.seed,
-                                              .resume = options.resume},
+                                              .resume = options.resume,
+                                              .part = options.part},
             {});
         if (!opened)
             qFatal("%s", opened.error().toString().c_str());

@@ -178,13 +178,21 @@ class WholeCourseTest : public QObject {
     }
 
 private Q_SLOTS:
-    static void typedCommandsEarnAllPoints_data() { halab::test::addSweptLabRows(); }
+    static void typedCommandsEarnAllPoints_data()
+    {
+        halab::test::addSweptLabRows();
+        for (const auto* name : {"three-ways-to-leave", "tell-every-one", "one-label-too-many", "watchdog",
+                 "split-brain", "two-histories", "false-all-clear", "build-a-pair"})
+            QTest::addRow("%s, short", name) << QString::fromStdString(TypedLesson::courseLab(name));
+    }
 
     static void typedCommandsEarnAllPoints()
     {
         QFETCH(const QString, lab);
         const QTemporaryDir files;
-        TypedLesson lesson({.labFolder = lab.toStdString()});
+        const bool isShort = QByteArray(QTest::currentDataTag()).endsWith(", short");
+        TypedLesson lesson(
+            {.labFolder = lab.toStdString(), .part = isShort ? halab::lab::LabPart::Short : halab::lab::LabPart::Long});
         SolutionTypist typist(lesson, files);
         const auto& steps = lesson.session().exercise().steps;
         const auto& navigation = lesson.lesson().screen().navigation();
@@ -192,6 +200,7 @@ private Q_SLOTS:
         for (int index = 0; index < std::ssize(steps); ++index) {
             while (navigation.destination() && navigation.shownStep() < index)
                 lesson.type("");
+            QVERIFY(lesson.runUntil([&] { return !runner.isPreparing(); }));
             if (runner.currentStep() == index)
                 typist.typeStep(steps[std::size_t(index)]);
             QVERIFY(!QTest::currentTestFailed());
@@ -205,6 +214,7 @@ private Q_SLOTS:
             qInfo().noquote() << lesson.rows().join(u'\n');
         QVERIFY(lesson.lesson().isOver());
         QVERIFY2(lesson.textSince().contains("Passed: 100 of 100 points"), lesson.transcriptEnd().constData());
+        QVERIFY(lesson.textSince().contains(QString::fromStdString(runner.view().card.sentence)));
         for (const auto& step : runner.view().steps) {
             const auto takeaway = QString::fromStdString(step.takeaway).simplified();
             QVERIFY2(step.moves || lesson.textSince().contains(takeaway), qPrintable(takeaway));

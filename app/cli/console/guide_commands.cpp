@@ -60,7 +60,8 @@ CommandResponse runSliderCommand(const CommandCall& call)
         .timing = snapshot.timing,
         .seed = snapshot.seed,
         .index = std::size_t(steps.rend() - step - 1),
-        .sliderValueIndex = std::size_t(value - slider.values.begin())});
+        .sliderValueIndex = std::size_t(value - slider.values.begin()),
+        .part = snapshot.guide.part});
     HALAB_TRY(result);
     return "In a separate run with " + slider.setting + ' ' + *value + ": " + result->summary +
         (result->details.empty() ? "" : '\n' + result->details);

@@ -5,6 +5,7 @@
 #include "cli/console/node_files.h"
 #include "exercise/exercise.h"
 #include "lab/pilot/lesson_controller.h"
+#include "lab/runner/runner.h"
 
 namespace halab::app {
 
@@ -20,15 +21,15 @@ void addSharedCommands(CommandSet& commands, const RunHistory& history, ConsoleC
     addDesignCommands(commands, cluster);
 }
 
-bool hasUndo(const lab::Exercise& exercise) { return exercise.isCluster() || exercise.isChallenge(); }
+bool hasUndo(const lab::Exercise& exercise) { return exercise.isCluster() || exercise.goal() != nullptr; }
 
 CommandResponse undoLastChange(lab::LessonController& controller, lab::Session& session)
 {
     if (session.exercise().isCluster())
         return undoDesignChange(session);
-    if (!session.exercise().isChallenge())
-        return rejectCommand("Only a challenge has moves to take back. “again” restarts this step.");
-    if (const auto moves = session.snapshot().guide.steps.front().moves; !moves || !moves->canUndo)
+    if (!session.runner().countsMoves())
+        return rejectCommand("Only a goal or a challenge has moves to take back. “again” restarts this step.");
+    if (const auto moves = session.snapshot().guide.steps.back().moves; !moves || !moves->canUndo)
         return rejectCommand("There is no move to take back. “again” begins with a fresh cluster.");
     controller.undoMove();
     return {};

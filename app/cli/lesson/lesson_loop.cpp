@@ -17,6 +17,7 @@
 #include <QProcess>
 
 #include <algorithm>
+#include <ranges>
 #include <thread>
 #include <unistd.h>
 #include <utility>
@@ -90,6 +91,7 @@ QString prepareLessonOptions(LessonRequest& request)
     options.hidesByChance = true;
     const auto hasTiming = [&](const std::string& name) { return std::ranges::count(summary.timings, name) > 0; };
     if (const auto saved = SavedRuns::load(id); saved && hasTiming(saved->timing) &&
+        (!request.hasChosenPart || saved->part == options.part) &&
         (options.timing.empty() || options.timing == saved->timing) &&
         (options.seed == 0 || options.seed == saved->seed)) {
         options.timing = saved->timing;
@@ -111,15 +113,25 @@ CoursePosition findCoursePosition(const std::string& labFolder)
 {
     const auto course = lab::loadCourse(makeMachineHost()->host().disk(), labsFolder());
     const QFileInfo wanted(QString::fromStdString(labFolder));
+    const auto isOnMainPath = [&](const std::string& folder) {
+        return std::ranges::any_of(course.tracks, [&](const lab::CourseTrack& track) {
+            return track.isMainPath &&
+                std::ranges::contains(
+                    track.days | std::views::join, folder.substr(folder.rfind('/') + 1), &lab::CourseTrack::Item::lab);
+        });
+    };
+    bool followsMainPath = false;
     CoursePosition out;
     for (const auto& chapter : course.chapters) {
         for (const auto& summary : chapter.exercises) {
             const auto label = course.entries.at(summary.folder).label();
-            if (!out.number.empty() && out.nextNumber.empty() &&
+            if (!out.number.empty() && out.nextNumber.empty() && (!followsMainPath || isOnMainPath(summary.folder)) &&
                 !LabProgress::load(QString::fromStdString(summary.id)).isPassed(summary.passPoints))
                 out.nextNumber = label;
-            if (QFileInfo(QString::fromStdString(summary.folder)) == wanted)
+            if (QFileInfo(QString::fromStdString(summary.folder)) == wanted) {
                 out.number = label;
+                followsMainPath = isOnMainPath(summary.folder);
+            }
         }
     }
     return out;

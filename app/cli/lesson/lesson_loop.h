@@ -15,6 +15,7 @@ struct LessonRequest {
     std::string ownFolder = {}; ///< The user's folder that `save` may update, or an empty string.
     /// If true, the run continues the student's stored progress, where its timing and seed allow, and updates it.
     bool sharesProgress = true;
+    bool hasChosenPart = false; ///< If true, a saved run of another part does not continue.
     TerminalLesson::RunOpener open = lab::journal::open;
     /// Called with the run before it ends.
     std::function<Status(lab::Session&)> onEnd;

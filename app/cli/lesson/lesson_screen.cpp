@@ -5,6 +5,7 @@
 #include "cli/cluster_text.h"
 #include "cli/console/guide_commands.h"
 #include "cli/console/run_history.h"
+#include "cli/lesson/card_printing.h"
 #include "cli/lesson/incident_printing.h"
 #include "cluster/nodes/fleet.h"
 #include "common/guide/step_results.h"
@@ -60,6 +61,7 @@ LessonScreen::LessonScreen(
 
 void LessonScreen::onEvent(const Event& event)
 {
+    m_story.onEvent(event);
     if (event.kind == kind::nodeStarted)
         m_run.startingNodes.insert(event.node);
     if (event.kind == kind::nodeReady)
@@ -78,6 +80,7 @@ void LessonScreen::onRunOpening()
     m_navigation = {};
     m_step.reset();
     m_run = {};
+    m_story.clear();
 }
 
 void LessonScreen::update(const lab::Snapshot& snapshot)
@@ -104,7 +107,7 @@ void LessonScreen::update(const lab::Snapshot& snapshot)
     printNotices(snapshot);
     printPause(snapshot);
     if (guide.finished && m_navigation.shownStep() < 0 && !std::exchange(m_run.hasShownResult, true))
-        printResult(guide);
+        printResult(snapshot);
 }
 
 void LessonScreen::printWaiting(const lab::GuideView& guide)
@@ -314,18 +317,26 @@ void LessonScreen::updateStep(const lab::Snapshot& snapshot)
     }
 }
 
-void LessonScreen::printResult(const lab::GuideView& guide)
+void LessonScreen::printResult(const lab::Snapshot& snapshot)
 {
+    const auto& guide = snapshot.guide;
     if (guide.incident && guide.incident->report->outcome == lab::IncidentReport::Outcome::GivenUp)
         m_printReplay();
     m_page.gap();
     m_page.markdown(guide.finishText);
+    if (const auto card = makeTakeawayCard(m_story, snapshot))
+        printCard(m_page, *card);
     m_page.gap();
     if (const auto score = describeScore(guide); !score.isEmpty())
         m_page.text(score.toStdString(),
             guide.verdict == lab::ExerciseVerdict::Pass ? LessonPage::Tone::Good : LessonPage::Tone::Warning);
     for (const auto& loss : describeLostPoints(guide))
         m_page.text(loss.toStdString(), LessonPage::Tone::Plain, "  ");
+    for (const auto part : guide.otherParts)
+        m_page.text(formatText(part == lab::LabPart::Goal
+                ? I18n::tr("Reach a goal alone (optional): `halab run %1 --part=goal`")
+                : I18n::tr("Go deeper (optional): `halab run %1 --part=long`"),
+            {guide.labId}));
     if (guide.incident)
         printIncidentChoices(m_page, *guide.incident);
 }

@@ -8,6 +8,7 @@
 #include "common/guide/guide_navigation.h"
 #include "common/node_state/topology_state.h"
 #include "exercise/snapshot.h"
+#include "lab/words/step_story.h"
 
 #include <functional>
 #include <map>
@@ -39,6 +40,7 @@ public:
 
     const GuideNavigation& navigation() const { return m_navigation; }
     /// Returns true once the result of the whole exercise is on the screen.
+    const lab::StoryBuilder& story() const { return m_story; }
     bool hasShownResult() const { return m_run.hasShownResult; }
     void setShowsRoutineEvents(bool isOn) { m_showsRoutineEvents = isOn; }
 
@@ -79,7 +81,7 @@ private:
     void printClusterIfChanged(const lab::Snapshot& snapshot);
     std::vector<std::string> drawShownCluster(const lab::Snapshot& snapshot) const;
     void updateStep(const lab::Snapshot& snapshot);
-    void printResult(const lab::GuideView& guide);
+    void printResult(const lab::Snapshot& snapshot);
 
     LessonPage& m_page;
     const RunHistory& m_history;
@@ -88,6 +90,7 @@ private:
     GuideNavigation m_navigation;
     std::optional<StepPrinter> m_step;
     PrintedRun m_run;
+    lab::StoryBuilder m_story; ///< For the card at the end of the lab.
     bool m_showsRoutineEvents = false;
 };
 

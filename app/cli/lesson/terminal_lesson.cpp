@@ -9,6 +9,7 @@
 #include "cli/lesson/command_help.h"
 #include "cli/lesson/incident_printing.h"
 #include "common/incident_texts.h"
+#include "common/progress/card_store.h"
 #include "exercise/exercise.h"
 #include "lab/pilot/rehearsal.h"
 #include "lab/runner/runner.h"
@@ -265,7 +266,9 @@ void TerminalLesson::update()
     if (isPaused() && (isStepShown || (m_controller.mode() == lab::LabMode::Solving && snapshot.pause.beforeStep < 0)))
         session().run(m_speed, lab::RunUntil::Nothing);
     if (!m_progressId.isEmpty() && snapshot.guide.ready && !snapshot.guide.isCluster)
-        m_progress.record(m_progressId, snapshot, m_hasStartedOver);
+        if (m_progress.record(m_progressId, snapshot, m_hasStartedOver) && snapshot.guide.finished)
+            if (const auto card = makeTakeawayCard(m_screen.story(), snapshot))
+                saveCard(m_progressId, *card, snapshot.guide);
 }
 
 std::string TerminalLesson::prompt() const

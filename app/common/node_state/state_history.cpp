@@ -112,8 +112,8 @@ const lab::StepView* StateHistory::stepAt(const lab::GuideView& guide, Time mome
 TopologyState StateHistory::forStep(const lab::Snapshot& snapshot, const lab::GuideView& guide, int step) const
 {
     auto out = forStep(snapshot, guide, step, Viewer::Window);
-    if (step >= 0 && step < std::ssize(guide.steps) && !guide.steps[std::size_t(step)].moment)
-        out.highlightedNodes = guide.steps[std::size_t(step)].highlightedNodes; // otherwise they belong to the moment
+    if (step >= 0 && step < std::ssize(guide.steps) && !guide.steps[std::size_t(step)].outcome)
+        out.highlightedNodes = guide.steps[std::size_t(step)].highlightedNodes; // otherwise they belong to the outcome
     return out;
 }
 

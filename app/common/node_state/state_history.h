@@ -42,10 +42,10 @@ public:
     /// uses the step that is active at that time.
     TopologyState forStep(const lab::Snapshot& snapshot, const lab::GuideView& guide, int step) const;
 
-    /// Returns the state at the deciding moment of a step of `guide`.
-    TopologyState forMoment(const lab::DecidingMoment& moment, const lab::GuideView& guide) const
+    /// Returns the state in which a step of `guide` has passed.
+    TopologyState forOutcome(const lab::StepOutcome& outcome, const lab::GuideView& guide) const
     {
-        return forPassedStep(*moment.snapshot, guide, moment.step);
+        return forPassedStep(*outcome.snapshot, guide, outcome.step);
     }
     /// Returns the state at the time of an earlier `snapshot`, as the zero-based `step` showed it when it had just
     /// passed.

@@ -14,6 +14,7 @@ namespace halab::app {
 
 Result<TrialPicture> makeTrialPicture(std::string_view recording, const lab::GuideView& guide, int step)
 {
+    constexpr std::chrono::seconds cardUpdateDelay{1}; // a card may need a poll to show the effect of an event
     const auto run = lab::readRecording(recording);
     HALAB_TRY(run);
     std::vector<Event> events;
@@ -24,7 +25,7 @@ Result<TrialPicture> makeTrialPicture(std::string_view recording, const lab::Gui
             continue;
         events.push_back(recorded->event);
         if (recorded->event.kind == kind::notificationReceived)
-            shownAt = std::min<Time>(run->result.at, recorded->event.at + lab::DecidingMoment::captureDelayMax);
+            shownAt = std::min<Time>(run->result.at, recorded->event.at + cardUpdateDelay);
     }
     lab::RecordedSnapshotBuilder builder(run->lab);
     for (const auto& entry : run->entries)

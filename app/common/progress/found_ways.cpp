@@ -13,9 +13,9 @@ QString foundWaysKey(const lab::GuideView& guide)
 
 QStringList listFoundWays(const lab::GuideView& guide)
 {
-    if (guide.steps.empty() || !guide.steps.front().moves)
+    if (guide.goalMoves() == nullptr)
         return {};
-    const auto& step = guide.steps.front();
+    const auto& step = guide.steps.back();
     const auto saved = userSettings().value(foundWaysKey(guide)).toStringList();
     QStringList out;
     for (int way = 0; way < step.moves->wayCount; ++way)

@@ -3,6 +3,7 @@
 #include "base/i18n.h"
 #include "base/text.h"
 #include "common/plain_text.h"
+#include "common/progress/card_store.h"
 #include "common/progress/found_ways.h"
 #include "common/progress/saved_runs.h"
 #include "common/user_settings.h"
@@ -138,6 +139,11 @@ bool ProgressRecorder::record(const QString& labId, const lab::Snapshot& snapsho
         .edits = step ? step->edits : nullptr};
     if (guide.isCatchingUp() || std::exchange(m_recordedState, state) == state)
         return false;
+    if (!lab::countsAsProgress(guide.part)) {
+        if (guide.part == lab::LabPart::Review && guide.finished)
+            noteReview(labId);
+        return false;
+    }
     auto settings = userSettings(); // Qt forgets unwritten values along with the last object for their file
     Status editsWritten;
     if (!SavedRuns::save(labId, guide, snapshot.timing, snapshot.seed, hasStartedOver, &editsWritten))

@@ -68,8 +68,8 @@ lab::Scene makeSketchCard(const PairSketch& sketch, std::string lead, std::strin
     return {.lead = std::move(lead),
         .caption = std::move(caption),
         .notes = std::move(notes),
-        .moment = std::make_shared<const lab::DecidingMoment>(
-            lab::DecidingMoment{.snapshot = std::make_shared<const lab::Snapshot>(drawPairSketch(sketch))})};
+        .moment = std::make_shared<const lab::StepOutcome>(
+            lab::StepOutcome{.snapshot = std::make_shared<const lab::Snapshot>(drawPairSketch(sketch))})};
 }
 
 PairSketch sketchOfWorkingPair()

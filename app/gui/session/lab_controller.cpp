@@ -21,14 +21,17 @@ constexpr int frameIntervalMs = 25; // smooth enough for small glyphs, at about 
 constexpr int scrapeFrameIntervalMs = 50;
 constexpr double skippingSpeed = 10;
 
-/// Returns the longest time that a check of the current step may still take. Returns zero if the student has something
-/// else to do than to wait.
+/// Returns the longest time that the current step may still take, or Duration::max() if that is unknown. Returns zero
+/// if the student has something else to do than to wait.
 Duration remainingWait(const lab::GuideView& guide)
 {
     if (guide.currentStep < 0 || guide.mode != lab::LabMode::Student || !guide.obstacles.empty())
         return {};
+    const auto& step = guide.steps[std::size_t(guide.currentStep)];
+    if (step.awaitsCluster() || (guide.playing && (!step.rounds.empty() || step.moves)))
+        return Duration::max();
     Duration longest{};
-    for (const auto& check : guide.steps[std::size_t(guide.currentStep)].checks) {
+    for (const auto& check : step.checks) {
         if (check.verdict == lab::ExerciseVerdict::Fail || check.reportsMistake)
             return {};
         longest = std::max(longest, check.timeLeft());

@@ -1,6 +1,7 @@
 #include "gui/shell/home_page.h"
 
 #include "base/i18n.h"
+#include "common/progress/card_store.h"
 #include "common/progress/incident_choice.h"
 #include "gui/kit/widgets/controls/combo_box.h"
 #include "gui/kit/widgets/score_bar.h"
@@ -87,7 +88,7 @@ QString HomePage::trackEndingAfter(const QString& labId) const
     const auto track = m_filter->track();
     const auto ids = track.labIds();
     const auto isOpen = [&](const LabInfo& lab) { // a challenge may be skipped
-        return ids.contains(lab.id) && lab.id != labId && !LabProgress::load(lab.id).finished &&
+        return ids.contains(lab.id) && lab.id != labId && !lab.isPrologue && !LabProgress::load(lab.id).finished &&
             (!lab.isChallenge || lab.id == ids.last());
     };
     if (!ids.contains(labId) || std::ranges::any_of(m_labs, isOpen))
@@ -140,6 +141,7 @@ void HomePage::refresh()
         m_progress << LabProgress::load(lab.id);
     updateNextCard();
     updateProgress();
+    updateReviewCard();
     const auto practice = m_course.practice.value(0);
     const auto solved = sanitizeLine(describeSolvedCauses(practice.id));
     m_practiceCard->setTexts(
@@ -160,12 +162,37 @@ void HomePage::updateNextCard()
     m_list->setProgress(m_progress, m_suggestion.labIndex);
 }
 
+void HomePage::updateReviewCard()
+{
+    QStringList ids;
+    for (const auto& lab : std::as_const(m_labs))
+        ids << lab.id;
+    m_reviewLabId = chooseLabToReview(ids);
+    const auto title = m_labs.value(ids.indexOf(m_reviewLabId)).title;
+    m_reviewCard->setTexts(
+        tr("Do you still know it?"), tr("Reach the goal of “%1” again, with other names and times.").arg(title));
+    m_reviewCard->setVisible(!m_reviewLabId.isEmpty());
+}
+
+QString HomePage::describePlaceOf(const LabInfo& lab) const
+{
+    if (lab.isPrologue)
+        return tr("Prologue");
+    auto ids = trackLabIds();
+    for (const auto& other : m_labs)
+        if (other.isPrologue)
+            ids.removeAll(other.id);
+    if (!m_filter->track().isMainPath || !ids.contains(lab.id))
+        return {};
+    return tr("Lab %1 of %2 on the main path").arg(ids.indexOf(lab.id) + 1).arg(ids.size());
+}
+
 void HomePage::updateProgress()
 {
     // Challenges are optional and counted separately, so that the exercises alone give the full score.
     int exercises = 0, challenges = 0, done = 0, solved = 0, points = 0;
     for (int i = 0; i < m_labs.size(); ++i) {
-        if (!m_labs[i].isInCourse())
+        if (!m_labs[i].isInCourse() || m_labs[i].isPrologue)
             continue;
         ++(m_labs[i].isChallenge ? challenges : exercises);
         (m_labs[i].isChallenge ? solved : done) += int(m_progress[i].finished);

@@ -41,6 +41,8 @@ public:
     /// Returns the name of the selected timing preset, such as "classroom" (short waits) or "workshop" (longer waits).
     /// The preset applies to all labs.
     QString timing() const;
+    /// Returns a text such as "Lab 5 of 12 on the main path" while that path is selected, or else an empty string.
+    QString describePlaceOf(const LabInfo& lab) const;
     void selectTiming(const QString& timing); ///< Selects `timing` without saving it in the settings.
     /// Returns the selected difficulty level as named in lab files, or an empty string for all levels.
     QString level() const;
@@ -62,6 +64,8 @@ public:
 
 Q_SIGNALS:
     void openRequested(const QString& labId, const QString& timing);
+    void reviewRequested(const QString& labId);
+    void cardsRequested();
     void continueRequested(const QString& labId); ///< Asks to resume the lab at the step where it was left.
     void incidentBoardRequested(const QString& labId);
     void themeToggleRequested();
@@ -87,6 +91,7 @@ private:
     void fillTimings();
     void updateNextCard();
     void updateProgress();
+    void updateReviewCard();
     void applyFilters();
     void clearFilters();
     void applyTheme();
@@ -102,6 +107,8 @@ private:
     QScrollArea* m_scroll = nullptr;
     WrapLabel* m_courseErrorLabel = nullptr;
     NextExerciseCard* m_nextCard = nullptr;
+    ActionCard* m_reviewCard = nullptr; ///< Offers the cards of finished labs, and one of their goals.
+    QString m_reviewLabId;
     ActionCard* m_practiceCard = nullptr;
     QList<ActionCard*> m_useCards; ///< Design, Export and Present.
     QBoxLayout* m_usesLayout = nullptr;

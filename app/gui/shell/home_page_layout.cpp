@@ -65,6 +65,12 @@ HomePage::HomePage(QWidget* parent)
     m_cardsLayout->addWidget(m_nextCard, 3);
     m_cardsLayout->addLayout(m_usesLayout, 7);
     body->addLayout(m_cardsLayout);
+    m_reviewCard = new ActionCard(content);
+    connect(m_reviewCard->addButton("reviewGoal", tr("Try it again")), &QPushButton::clicked, this,
+        [this] { Q_EMIT reviewRequested(m_reviewLabId); });
+    connect(m_reviewCard->addButton("allCards", tr("All my cards")), &QPushButton::clicked, this,
+        &HomePage::cardsRequested);
+    body->addWidget(m_reviewCard);
     m_courseHeader = makeCourseHeader(content);
     body->addWidget(m_courseHeader);
     m_trackCard = new TrackCard(content);

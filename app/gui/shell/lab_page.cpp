@@ -1,6 +1,7 @@
 #include "gui/shell/lab_page.h"
 
 #include "base/durations.h"
+#include "common/progress/card_store.h"
 #include "gui/inspector/configuration/configuration_page.h"
 #include "gui/inspector/panel/inspector_panel.h"
 #include "gui/inspector/query/query_page.h"
@@ -26,6 +27,7 @@
 #include "gui/shell/clusters/way_bar.h"
 #include "gui/shell/failure_page.h"
 #include "gui/shell/incident_controls.h"
+#include "gui/shell/lab_ending.h"
 #include "gui/shell/lab_status.h"
 #include "gui/shell/layer_actions.h"
 #include "gui/shell/menus/node_commands.h"
@@ -92,6 +94,7 @@ LabPage::LabPage(LabController& controller, QWidget* parent)
     , m_announcer(new Announcer(this))
     , m_keys(std::make_unique<PaneNavigator>(*m_run, *m_header, *m_left))
     , m_calmView(new CalmView(controller, *this))
+    , m_ending(new LabEnding(*panes()))
 {
     m_left->addWidget(m_guide);
     m_left->addWidget(m_cluster->sidePanel());
@@ -126,11 +129,11 @@ void LabPage::buildLayout()
     connect(caption, &CaptionStrip::presentRequested, m_momentHold, &MomentHold::release);
     connect(m_momentHold, &MomentHold::changed, caption,
         [this, caption](
-            const std::shared_ptr<const lab::DecidingMoment>& moment, const std::shared_ptr<const TrialPicture>& copy) {
+            const std::shared_ptr<const lab::StepOutcome>& moment, const std::shared_ptr<const TrialPicture>& copy) {
             rewind()->hold(moment, copy);
-            m_story->setHeldTime(moment ? moment->outcome->now : zeroTime);
+            m_story->setHeldTime(moment ? moment->snapshot->now : zeroTime);
             m_story->showCopy(copy.get());
-            caption->setBanner(moment ? lab::describeMoment(*moment) : copy ? copy->banner : std::string());
+            caption->setBanner(moment ? lab::describeOutcome(*moment) : copy ? copy->banner : std::string());
         });
     connect(caption, &CaptionStrip::pauseAnnounced, m_announcer, &Announcer::announce);
     connect(caption, &CaptionStrip::focusedButtonRemoved, m_run, &RunPanes::focusCanvas);
@@ -296,6 +299,7 @@ void LabPage::connectStory()
         if (m_snapshot)
             m_director->showStep(m_snapshot->guide, step);
         m_calmView->showStep(step);
+        updateEnding(step);
     });
     connect(m_story, &StepStoryPanel::eventRequested, rewind(), &RewindController::goToEvent);
     connect(m_story, &StepStoryPanel::nodeSelected, this, &LabPage::select);
@@ -312,10 +316,10 @@ void LabPage::connectIncidents()
     });
 }
 
-void LabPage::begin(const LabInfo& lab, int count)
+void LabPage::begin(const LabInfo& lab, int count, const QString& place)
 {
     m_lab = lab;
-    m_coursePosition = {.number = lab.number, .count = count, .isChallenge = lab.isChallenge};
+    m_coursePosition = {.number = lab.number, .count = count, .isChallenge = lab.isChallenge, .chapter = place};
     if (lab.origin == LabInfo::Origin::Own || lab.origin == LabInfo::Origin::Class)
         m_coursePosition.chapter = lab.origin == LabInfo::Origin::Own ? tr("Your own lab") : tr("From your class");
     else if (share::isFromLink(m_controller.options()))
@@ -350,6 +354,7 @@ void LabPage::resetRunState()
 {
     m_snapshot.reset();
     m_message->hide();
+    m_ending->setCard({});
     m_variations->close();
     m_momentHold->setShownStep(-1);
     m_guide->clear();
@@ -458,11 +463,28 @@ void LabPage::showSnapshot(const lab::SnapshotPtr& snapshot)
         showFailure(QString::fromStdString(snapshot->error));
 }
 
+/// Makes and saves the lab's card when the guide first shows the result, which counts as an extra step.
+void LabPage::updateEnding(int shownStep)
+{
+    const bool showsResult =
+        m_snapshot && m_snapshot->guide.finished && shownStep == std::ssize(m_snapshot->guide.steps);
+    if (showsResult && !m_ending->hasCard() && isOwnWork()) {
+        const auto card = makeTakeawayCard(m_story->story(), *m_snapshot);
+        m_ending->setCard(card);
+        if (card)
+            saveCard(m_lab.id, *card, m_snapshot->guide);
+    }
+    m_ending->setResultShown(showsResult);
+}
+
+bool LabPage::isOwnWork() const
+{
+    return !share::isFromLink(m_controller.options()) && !m_isPresented && !m_branching->continuesRecording();
+}
+
 void LabPage::saveProgress(const lab::Snapshot& snapshot)
 {
-    const bool isOwnWork =
-        !share::isFromLink(m_controller.options()) && !m_isPresented && !m_branching->continuesRecording();
-    if (isOwnWork && m_progressRecorder.record(m_lab.id, snapshot, m_hasStartedOver) && snapshot.guide.score > 0)
+    if (isOwnWork() && m_progressRecorder.record(m_lab.id, snapshot, m_hasStartedOver) && snapshot.guide.score > 0)
         requestPersistentStorage();
 }
 

@@ -23,6 +23,7 @@ class FailurePage;
 class GuidePanel;
 class IncidentControls;
 class LabController;
+class LabEnding;
 class LabStatus;
 class MessageBar;
 class MomentHold;
@@ -41,7 +42,8 @@ public:
     ~LabPage() override;
 
     /// Sets up the page for `lab`. `count` is the number of labs of its kind (exercises or challenges) in the course.
-    void begin(const LabInfo& lab, int count);
+    /// `place` replaces the lab's number in the header, unless it is empty.
+    void begin(const LabInfo& lab, int count, const QString& place = {});
     /// Sets up the page for a user's own cluster, which has no steps and no guide.
     void begin(const ClusterStart& cluster);
     void restart();
@@ -124,7 +126,9 @@ private:
     void showDetails(bool on);
     void showSnapshot(const lab::SnapshotPtr& snapshot);
     void showFailure(const QString& message);
+    bool isOwnWork() const;
     void saveProgress(const lab::Snapshot& snapshot);
+    void updateEnding(int shownStep);
 
     LabController& m_controller;
     LabInfo m_lab;
@@ -154,6 +158,7 @@ private:
     Announcer* m_announcer;
     std::unique_ptr<PaneNavigator> m_keys;
     CalmView* m_calmView;
+    LabEnding* m_ending;
     NodeCommands* m_nodeCommands = nullptr;
     IncidentControls* m_incident = nullptr;
 };

@@ -142,6 +142,7 @@ int runWindow(const Arguments& arguments)
     if (!urlParameters.speed.isEmpty())
         options.speed = urlParameters.speed.toDouble();
     opening.applyTo(options);
+    options.part = lab::LabPart::Short;
     window.labOpener().setOptions(options);
     showPackedCourse(window, packedCourse());
     if (!addressBar)

@@ -451,7 +451,7 @@ void Teaching::openTask(const QString& lab, const QString& timing, int step, con
             lab, {.timing = QString::fromStdString(run.timing), .resume = SavedRuns::withEdits(lab, run)});
     const auto machine = makeMachineHost();
     const auto exercise = lab::loadExercise(machine->host().disk(), known->folder.toStdString(),
-        known->timings.contains(timing) ? timing.toStdString() : std::string());
+        known->timings.contains(timing) ? timing.toStdString() : std::string(), 0, lab::LabPart::Short);
     if (!exercise)
         return m_labs.open(lab, {.timing = timing}); // which reports the error
     std::vector<std::string> steps;
@@ -460,7 +460,8 @@ void Teaching::openTask(const QString& lab, const QString& timing, int step, con
         steps.push_back(exerciseStep.id);
     m_labs.open(lab,
         {.timing = QString::fromStdString(exercise->timing),
-            .resume = lab::preparedRun(steps, step, exercise->timing)});
+            .resume = lab::preparedRun(steps, step, exercise->timing),
+            .part = exercise->part});
 }
 
 } // namespace halab::app

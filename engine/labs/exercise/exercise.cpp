@@ -72,6 +72,11 @@ const NodeSpec* Exercise::node(const std::string& name) const
     return found == nodes.end() ? nullptr : &*found;
 }
 
+bool Exercise::isCheckOfGoal(const Check& check) const
+{
+    return goal() != nullptr && std::ranges::contains(goal()->checks, check.id, &Check::id);
+}
+
 const Check* Exercise::check(const std::string& id) const
 {
     for (const auto& step : steps) {

@@ -8,6 +8,7 @@
 #include "exercise/action.h"
 #include "exercise/controls.h"
 #include "exercise/event_pattern.h"
+#include "exercise/lab_part.h"
 #include "exercise/node_state.h"
 #include "exercise/predicate.h"
 #include "exercise/step_display.h"
@@ -19,6 +20,7 @@
 #include <map>
 #include <memory>
 #include <optional>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -185,13 +187,6 @@ struct Challenge {
     std::vector<Feedback> ways = {}; ///< The known solutions. The first whose condition holds explains a win.
 };
 
-/// Selects a step's deciding moment. Parsed from the `moment` key of a step.
-struct StepMoment {
-    std::optional<EventPattern> on = {}; ///< std::nullopt selects the latest event that the checks rest on.
-    Duration after{}; ///< The time from the event `on` to the moment.
-    std::vector<std::string> highlight = {}; ///< Nodes or roles. If empty, the node that acts at the moment.
-};
-
 /// How a student does a step in a node's web page. Parsed from the `browser` key of a step.
 struct BrowserWay {
     std::vector<std::string> nodes = {}; ///< Nodes or roles. The first one that is known has the page.
@@ -225,8 +220,10 @@ struct Step {
     BrowserWay browser = {};
     StepStage stage = {};
     StepDemo demo = {};
-    StepMoment moment = {};
+    std::vector<std::string> highlightedNodes = {}; ///< The nodes or roles that are framed once the step has passed.
     std::optional<Storyboard> storyboard = {}; ///< std::nullopt selects the default scenes.
+    std::optional<LabPart> onlyIn = {}; ///< The only part that has this step. Parsed from the `only` key.
+    std::vector<Action> preparation = {}; ///< What the lab does when the step begins, before the student may act.
 };
 
 struct Narration {
@@ -243,6 +240,18 @@ struct Variable {
     std::vector<std::string> pool;
     bool bySeed = false; ///< else the first
     std::string like; ///< of another variable: the value at the same place as its
+};
+
+/// What the card at the end of a lab shows. Parsed from `finish.card`.
+struct CardSpec {
+    static constexpr std::size_t runsMax = 3;
+
+    struct Run {
+        std::string step, title;
+    };
+
+    std::string sentence, description;
+    std::vector<Run> runs; ///< Empty if the lab has no card.
 };
 
 struct Incident;
@@ -280,7 +289,12 @@ struct Exercise {
     std::vector<Narration> narration;
     std::vector<Step> steps;
     TopologyDisplayOptions picture; ///< of the steps that say nothing about it
+    LabPart part = LabPart::Long; ///< The part to which `steps` belong.
+    std::set<LabPart> otherParts; ///< The parts that offer more steps after this one.
+    std::vector<Check> omittedChecks; ///< Those of the steps that `part` lacks. A preparation may wait for them.
+    bool offersExport = false; ///< True if a step of any part tests the cluster in rounds.
     std::string finishText;
+    CardSpec card;
     LabDemo demo;
     std::vector<Fork> forks; ///< offered at the end
     int passPoints = 70;
@@ -300,7 +314,10 @@ struct Exercise {
     /// Without steps: a cluster to play with, which is never finished and has no score.
     bool isCluster() const { return steps.empty(); }
     /// Its one step has a goal, and no instructions.
-    bool isChallenge() const { return !steps.empty() && steps.front().challenge; }
+    bool isChallenge() const { return steps.size() == 1 && goal() != nullptr; }
+    /// Returns the last step if it has the kind `challenge`, or nullptr.
+    const Step* goal() const { return !steps.empty() && steps.back().challenge ? &steps.back() : nullptr; }
+    bool isCheckOfGoal(const Check& check) const;
     /// What it does before the first step depends on the seed.
     bool hidesBySeed() const;
     /// Returns true if the picture of at least one step has this part.

@@ -4,6 +4,7 @@
 
 #include "base/time.h"
 #include "exercise/lab_command.h"
+#include "exercise/lab_part.h"
 #include "exercise/lint_finding.h"
 #include "exercise/move_rules.h"
 #include "exercise/step_display.h"
@@ -22,7 +23,7 @@
 
 namespace halab::lab {
 
-struct DecidingMoment;
+struct StepOutcome;
 struct DrillTrials;
 struct IncidentReport;
 
@@ -132,6 +133,7 @@ struct CheckView {
     std::vector<LatencyPart> latencyParts = {}; ///< Breakdown of the time until the notification, once it has arrived.
     /// True if `text` is the lab's feedback on a mistake. The check need not have failed yet.
     bool reportsMistake = false;
+    bool reportsProgress = false; ///< True if `text` says that the student has done their part, and only has to wait.
     bool advisesRetry = false; ///< True if `text` tells the student to try the step again.
     Duration deadlineExtension{}; ///< How far the student's actions have postponed `windowTo`.
     Duration tolerance{}; ///< How long after `windowTo` the check can still pass.
@@ -273,11 +275,11 @@ struct StepView {
     /// True if a prediction adds this step's notifications to those of an earlier step. The phone then does the same.
     bool continuesCount = false;
     StepStage stage = {};
-    /// When the step's clock started, if a prediction counts this step's notifications from then on. Otherwise
-    /// zeroTime.
+    /// When the step's clock started, if the phone counts notifications from then on, as the checks do. That is the
+    /// case in a repeated attempt, after a preparation, and if a prediction is about them. Otherwise zeroTime.
     Time countsFrom = zeroTime;
     /// What the picture holds while the student reads the finished step. nullptr if there is nothing to hold.
-    std::shared_ptr<const DecidingMoment> moment = {};
+    std::shared_ptr<const StepOutcome> outcome = {};
     bool isJudgedOnCopy = false; ///< True if the step has passed, and its main check is a drill.
     std::set<std::string> highlightedNodes = {}; ///< The nodes whose cards show the cause, once the step has passed.
     /// The student's edits in this step and their loads, or nullptr. They may contain secrets.
@@ -288,6 +290,8 @@ struct StepView {
     /// Returns the last of the checks that observe the cluster and are worth the most points, or nullptr.
     const CheckView* mainCheck() const;
     bool isDone() const { return state == StepState::Passed || state == StepState::Skipped; }
+    /// Returns true if a check reports that the student only has to wait.
+    bool awaitsCluster() const { return std::ranges::any_of(checks, &CheckView::reportsProgress); }
     /// Returns true if the student may try the slider now: during a repair, and otherwise once the step is done.
     bool offersSlider() const { return slider && (isDone() || (state == StepState::Current && kind.judgesEdits)); }
 };
@@ -314,9 +318,21 @@ struct FormDefaultsView {
 enum class LabMode {
     Student,
     Solving, ///< The lab is solving the current step.
+    Preparing, ///< The lab is performing the preparation of the current step.
     Resuming, ///< The lab is replaying the finished steps of a returning student.
     Replaying, ///< The lab is fast-forwarding a simulated run to a given moment.
     Rehearsing, ///< The lab is testing in a hidden run whether the current step's solution still passes.
+};
+
+/// The texts of the card at the end of a lab.
+struct CardView {
+    struct Run {
+        int step = 0; ///< The zero-based step whose timeline the card shows.
+        std::string title;
+    };
+
+    std::string sentence, description;
+    std::vector<Run> runs; ///< Empty until the lab has finished, and if it has no card.
 };
 
 struct IncidentView {
@@ -355,7 +371,13 @@ struct GuideView {
     std::string translationNote; ///< Says who translated the texts, or why they are untranslated. May be empty.
     std::optional<IncidentView> incident = {};
     std::string resumeNote = {}; ///< Says whose files the nodes have in a resumed run. May be empty.
+    LabPart part = LabPart::Long;
+    std::set<LabPart> otherParts = {}; ///< See Exercise::otherParts.
+    bool offersExport = false;
+    CardView card = {};
 
+    /// Returns the moves of the lab's goal once the student has reached it, or nullptr.
+    const MovesView* goalMoves() const { return !steps.empty() && steps.back().moves ? &*steps.back().moves : nullptr; }
     /// Returns true while the student may see only what real servers offer.
     bool hasOpenIncident() const { return incident && !finished; }
     /// Returns true while the lab replays earlier progress, which the student has already seen.
@@ -368,10 +390,7 @@ struct GuideView {
         });
     }
     /// Returns the rules of the challenge in progress. Outside a challenge, they allow everything.
-    MoveRules moveRules() const
-    {
-        return !finished && !steps.empty() && steps.front().moves ? steps.front().moves->rules : MoveRules();
-    }
+    MoveRules moveRules() const { return !finished && goalMoves() ? goalMoves()->rules : MoveRules(); }
 };
 
 } // namespace halab::lab

@@ -36,9 +36,6 @@ struct PredicateResult {
     std::string message = {}; ///< The status text that a long-running predicate supplies for its check.
     double progress = 0; ///< The progress of a long-running predicate, from 0 to 1.
     bool isFinal = false; ///< True if the predicate does not hold and further waiting cannot change that.
-    /// The event that has made the predicate true, or nullptr if the trace has none. It points into the event log, so
-    /// it is valid only until the next event.
-    const Event* event = nullptr;
 
     static PredicateResult unknown() { return {}; }
     static PredicateResult no() { return {.truth = Truth::False, .templateValues = {}}; }
@@ -48,11 +45,6 @@ struct PredicateResult {
         return {.truth = Truth::False, .templateValues = {}, .message = reason, .isFinal = true};
     }
     static PredicateResult yes(Time at) { return {.truth = Truth::True, .at = at, .templateValues = {}}; }
-    /// Returns a true result that `cause` has brought about.
-    static PredicateResult since(const Event& cause)
-    {
-        return {.truth = Truth::True, .at = cause.at, .templateValues = {}, .event = &cause};
-    }
 };
 
 /// Limits which trace events and API responses an exercise's predicate considers. Older data is ignored.

@@ -2,6 +2,7 @@
 
 // One stop of a demo. The DemoDirector writes the scenes, and the projector, the slides and the terminal show them.
 
+#include "exercise/scene_line.h"
 #include "exercise/step_display.h"
 #include "host/trace.h"
 
@@ -12,18 +13,7 @@
 
 namespace halab::lab {
 
-struct DecidingMoment;
-
-/// One line of an excerpt of files or flags.
-struct SceneLine {
-    enum class Kind { Heading, Context, Marked, Added, Removed };
-
-    Kind kind = Kind::Context;
-    std::string text;
-    std::string comment = {}; ///< Follows `text`, and names the real default of an interval that the lab has changed.
-
-    bool operator==(const SceneLine&) const = default;
-};
+struct StepOutcome;
 
 struct SceneQuestion {
     struct Choice {
@@ -79,7 +69,7 @@ struct Scene {
     std::string nextCaption = {}; ///< The caption that the script has next. Empty if it depends on the run.
     std::vector<SceneLine> lines = {}; ///< For SceneSubject::File.
     SceneFocus focus = {};
-    std::shared_ptr<const DecidingMoment> moment = {}; ///< nullptr if the scene shows the present.
+    std::shared_ptr<const StepOutcome> moment = {}; ///< nullptr if the scene shows the present.
     /// When the audience last saw the picture before this moment. Time::max() if it has not seen it yet.
     Time previousPictureAt = Time::max();
 };

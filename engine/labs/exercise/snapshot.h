@@ -7,6 +7,7 @@
 #include "exercise/cluster_view.h"
 #include "exercise/guide_view.h"
 #include "exercise/scene.h"
+#include "exercise/scene_line.h"
 #include "host/trace.h"
 
 #include <algorithm>
@@ -74,16 +75,11 @@ struct Snapshot {
 using SnapshotPtr = std::shared_ptr<const Snapshot>;
 using EventBatch = std::shared_ptr<const std::vector<Event>>;
 
-/// The cluster at the event that a finished step's checks rest on.
-struct DecidingMoment {
-    /// The longest time from an event to the pass of a check that rests on it. A check may need a poll to see it.
-    static constexpr std::chrono::milliseconds captureDelayMax{1000};
-
+/// The cluster when the last check of a step passed.
+struct StepOutcome {
     SnapshotPtr snapshot;
-    int step = 0; ///< The zero-based step that holds it.
-    Event event = {};
-    /// The cluster when the step's last check was decided. The story and the evidence are shown up to then.
-    SnapshotPtr outcome = snapshot;
+    int step = 0; ///< The zero-based index of the step.
+    std::vector<SceneLine> changedLines = {}; ///< For a goal, the net change of files and flags, without secrets.
 };
 
 } // namespace halab::lab

@@ -68,13 +68,15 @@ inline bool isRevealed(const std::optional<CalmStage>& calm, WindowPart part)
 
 /// The action of a step's text, offered as a button on the card of its node.
 struct CardButton {
-    enum class Kind { Fault, NewSilence, ExpireSilence, OpenPage };
+    enum class Kind { Fault, NewSilence, ExpireSilence, OpenPage, ChangeFlag };
 
     Kind kind = Kind::Fault;
     std::string verb; ///< The verb of the text's action. For Kind::Fault, it is the fault's keyword.
     std::string node; ///< In an Exercise, this may be a $name. A StepView has its value.
     std::string label; ///< In an Exercise, this is English. A StepView has its translation.
     std::string page = {}; ///< The ID of the inspector page for the same action. Empty for Kind::Fault.
+    std::string otherNode = {}; ///< For a fault of a link, the node at its other end.
+    std::string flag = {}; ///< For Kind::ChangeFlag, the name without dashes.
 
     bool operator==(const CardButton&) const = default;
 };
@@ -88,8 +90,8 @@ struct StepStage {
     PaneHeight paneHeight = PaneHeight::Normal;
     /// The faults of the solution. Their buttons keep their labels on a narrow card.
     std::set<std::string> faults = {};
-    std::optional<CalmStage> calm = {}; ///< std::nullopt if the lab has no calm view.
-    std::optional<CardButton> button = {}; ///< Only the steps of a lab with a calm view have one.
+    std::optional<CalmStage> calm = {}; ///< std::nullopt during an incident, which has a view of its own.
+    std::optional<CardButton> button = {};
 
     bool appliesTo(NodeKind kind) const
     {

@@ -21,7 +21,7 @@ struct SceneTrigger {
         Question, ///< Before the solution answers the question `id`.
         Answer, ///< When the check of the question `id` passes.
         End, ///< When the step passes.
-        Moment, ///< Like End, but the scene shows the step's deciding moment.
+        Moment, ///< Like End, but the scene shows the cluster as it was when the step's last check passed.
     };
 
     Kind kind = Kind::Previous;

@@ -87,6 +87,14 @@ constexpr auto cardButtonTable = std::to_array<CardButtonDefinition>({
     {"expire", CardButton::Kind::ExpireSilence, I18n::trNoop("Expire the silence"), "silences"},
     {"silences", CardButton::Kind::OpenPage, I18n::trNoop("Show silences"), "silences"},
     {"decisions", CardButton::Kind::OpenPage, I18n::trNoop("Show decisions"), "groups"},
+    {"alerts", CardButton::Kind::OpenPage, I18n::trNoop("Show alerts"), "alerts"},
+    {"targets", CardButton::Kind::OpenPage, I18n::trNoop("Show targets"), "targets"},
+    {"peers", CardButton::Kind::OpenPage, I18n::trNoop("Show the cluster"), "cluster"},
+    {"notifications", CardButton::Kind::OpenPage, I18n::trNoop("Show what arrived"), "notifications"},
+    {"log", CardButton::Kind::OpenPage, I18n::trNoop("Show the log"), "log"},
+    {"show", CardButton::Kind::OpenPage, I18n::trNoop("Show the configuration"), "config"},
+    {"edit", CardButton::Kind::OpenPage, I18n::trNoop("Edit the configuration"), "config"},
+    {"flag", CardButton::Kind::ChangeFlag, I18n::trNoop("Change the flag…"), "config"},
 });
 
 std::optional<CardButton> cardButtonFor(const TextAction& action)
@@ -95,6 +103,12 @@ std::optional<CardButton> cardButtonFor(const TextAction& action)
         return std::nullopt;
     const auto& node = action.arguments.front();
     if (const auto* fault = faultNamed(action.verb)) {
+        if (fault->isBasic && fault->target == FaultDefinition::Target::Pair && action.arguments.size() == 2 &&
+            !action.arguments[1].contains('$'))
+            return CardButton{.verb = action.verb,
+                .node = node,
+                .label = fault->undoesAnother() ? I18n::trNoop("Restore the link") : I18n::trNoop("Cut the link"),
+                .otherNode = action.arguments[1]};
         if (fault->button != FaultDefinition::Button::OnCard || action.arguments.size() > 1)
             return std::nullopt;
         return CardButton{.verb = action.verb, .node = node, .label = std::string(fault->label)};
@@ -102,8 +116,11 @@ std::optional<CardButton> cardButtonFor(const TextAction& action)
     const auto* found = std::ranges::find(cardButtonTable, action.verb, &CardButtonDefinition::verb);
     if (found == cardButtonTable.end())
         return std::nullopt;
-    return CardButton{
-        .kind = found->kind, .verb = action.verb, .node = node, .label = found->label, .page = found->page};
+    CardButton out{.kind = found->kind, .verb = action.verb, .node = node, .label = found->label, .page = found->page};
+    if (out.kind != CardButton::Kind::ChangeFlag)
+        return out;
+    out.flag = action.arguments.size() == 2 ? action.arguments[1].substr(0, action.arguments[1].find('=')) : "";
+    return out.flag.empty() || TextAction::isOpenArgument(out.flag) ? std::nullopt : std::optional(out);
 }
 
 /// Returns how many arguments of a fault name nodes, machines or zones.
@@ -169,6 +186,9 @@ public:
 
     std::string forButton(const CardButton& button, const TextAction& action) const
     {
+        if (!button.otherNode.empty())
+            return phrase(I18n::tr("Press *%2* on %1, for its link to %3"),
+                {names(action, 1), I18n::tr(button.label.c_str()), button.otherNode});
         const auto pattern = button.kind == CardButton::Kind::NewSilence ? I18n::tr("Press *%2* on %1, then *Create*")
                                                                          : I18n::tr("Press *%2* on %1");
         return phrase(pattern, {names(action, 1), I18n::tr(button.label.c_str())});

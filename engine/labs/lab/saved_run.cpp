@@ -75,7 +75,7 @@ int SavedRun::score() const
 
 SavedRun captureSavedRun(const GuideView& guide, const std::string& timing, std::uint64_t seed)
 {
-    SavedRun out{.timing = timing, .seed = seed, .steps = {}, .hintCost = guide.hintCost};
+    SavedRun out{.timing = timing, .seed = seed, .steps = {}, .hintCost = guide.hintCost, .part = guide.part};
     if (guide.finished || !guide.ready)
         return out;
     for (const auto& step : guide.steps) {
@@ -116,6 +116,8 @@ std::string toJson(const SavedRun& run)
 {
     json::Writer out;
     out.beginObject().field("timing", run.timing).field("hint_cost", run.hintCost);
+    if (run.part.value_or(LabPart::Long) != LabPart::Long)
+        out.field("part", labPartName(*run.part));
     if (run.hasFailedWithEdits)
         out.field("failed_with_edits", true);
     out.field("seed", static_cast<std::int64_t>(run.seed)).key("steps").beginArray();
@@ -140,6 +142,7 @@ Result<SavedRun> parseSavedRun(const std::string& text)
     HALAB_TRY(value);
     SavedRun out;
     out.timing = (*value)["timing"].text();
+    out.part = labPartNamed((*value)["part"].text());
     out.seed = static_cast<std::uint64_t>(std::clamp((*value)["seed"].numberOr(0), 0.0, savedSeedMax));
     out.hintCost = static_cast<int>(std::clamp((*value)["hint_cost"].numberOr(0), 0.0, 100.0));
     out.hasFailedWithEdits = (*value)["failed_with_edits"].boolOr(false);

@@ -5,9 +5,11 @@
 
 #include "base/result.h"
 #include "exercise/lab_command.h"
+#include "exercise/lab_part.h"
 
 #include <cstdint>
 #include <map>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -42,6 +44,7 @@ struct SavedRun {
     bool hasFailedWithEdits = false;
     /// False for a run of release 1.5 or earlier, whose edits lack the reloads and restarts.
     bool editsIncludeLoads = false;
+    std::optional<LabPart> part = {}; ///< The part that has `steps`. std::nullopt leaves the choice to the caller.
 
     bool hasEditsInFinishedSteps() const;
     bool hasEdits() const { return hasEditsInFinishedSteps() || !openEdits.empty(); }

@@ -13,6 +13,7 @@
 #include "exercise/node_state.h"
 #include "exercise/design_edit.h"
 #include "lab/saved_run.h"
+#include "exercise/lab_part.h"
 
 #include <functional>
 #include <limits>
@@ -48,6 +49,7 @@ struct SessionOptions {
     bool usesLegacyEditing = false;
     MachineClocks clocks = {}; ///< Those of a loopback lab.
     std::function<void(const Event&)> listener = {}; ///< hears the trace from before the first node starts, but no secrets
+    LabPart part = LabPart::Long; ///< SavedRun::part of `resume` takes precedence.
 };
 
 /// Where time is to stand still by itself.

@@ -74,10 +74,9 @@ bool isFromLink(const lab::SessionOptions& options)
 
 ShareLink makeStepDraft(const lab::RecordedLab& lab, std::uint64_t seed, const std::string& stepId)
 {
-    return {.kind = ShareLinkKind::Step,
-        .files = lab.files,
-        .journal = makeEmptyJournal(lab.id, lab.timing, seed),
-        .stepId = stepId};
+    auto journal = makeEmptyJournal(lab.id, lab.timing, seed);
+    journal.part = lab.part == lab::LabPart::Long ? "" : labPartName(lab.part);
+    return {.kind = ShareLinkKind::Step, .files = lab.files, .journal = std::move(journal), .stepId = stepId};
 }
 
 ShareLink makeClusterDraft(const std::string& labId, const LinkFiles& files, std::uint64_t seed)

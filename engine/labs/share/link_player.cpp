@@ -82,6 +82,7 @@ Status LinkPlayer::openSession()
     HALAB_TRY(lab);
     m_lab = std::move(*lab);
     m_lab.seed = m_link.journal.seed;
+    m_lab.part = lab::labPartNamed(m_link.journal.part);
     auto exercise = lab::exerciseOf(m_lab);
     if (!exercise)
         return cannotRunError(exercise.error().toString());

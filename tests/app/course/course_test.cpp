@@ -273,8 +273,10 @@ private Q_SLOTS:
             return items.join(u' ');
         };
         QTest::keyClick(trackBox, Qt::Key_Down);
+        QCOMPARE(trackBox->currentText(), QStringLiteral("Main path"));
+        QTest::keyClick(trackBox, Qt::Key_Down);
         QVERIFY2(planned().startsWith(u"silence-sync:5 lose-one-prometheus:13 "), qPrintable(planned()));
-        QVERIFY2(planned().endsWith(u" split-brain:17") && !planned().contains(u"ghost"), qPrintable(planned()));
+        QVERIFY2(planned().endsWith(u" split-brain:16") && !planned().contains(u"ghost"), qPrintable(planned()));
         QTest::keyClick(trackBox, Qt::Key_End);
         QCOMPARE(trackBox->currentText(), QStringLiteral("Two days, day 2"));
         QVERIFY2(planned().startsWith(u"silence-sync:5 rolling-upgrade:19 "), qPrintable(planned()));

@@ -57,7 +57,7 @@ private Q_SLOTS:
         const auto isPrimary = [](const QPushButton* button) { return button->property("kind") == "primary"; };
         QCOMPARE(std::ranges::count_if(window.homePage()->findChildren<QPushButton*>(), isPrimary), 1);
         user.click(user.find("continue"));
-        QVERIFY(user.reaches("create"));
+        QVERIFY(user.reaches("stop"));
 
         window.labOpener().showStartPage();
         user.click(user.find("buildCluster"));

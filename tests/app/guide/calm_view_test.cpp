@@ -432,13 +432,13 @@ private Q_SLOTS:
         QCOMPARE(look->visibleRegion().boundingRect(), look->rect());
     }
 
-    void otherLabsHaveNoCalmView()
+    void everyExerciseHasCalmView()
     {
         for (const auto& name : QDir(test::LabWindow::labs()).entryList(QDir::Dirs | QDir::NoDotAndDotDot))
             for (const auto exercise = loadCourseLab(name); const auto& step : exercise.value().steps)
-                QVERIFY2((step.stage.calm || step.stage.button) == foundations().contains(name), qPrintable(name));
-        open("tell-every-one");
-        QVERIFY(find("tab:story") && find("details") && find("badge") && find("speed") && !find("showEverything"));
+                QVERIFY2(step.stage.calm.has_value() == !exercise->incident, qPrintable(name));
+        open("tell-every-one"); // its first step does not refer to the pane
+        QVERIFY(!find("tab:story") && find("speed") && find("showEverything"));
     }
 
     void rejectsWrongRevealKey_data()

@@ -1,4 +1,4 @@
-// Tests in the real window that a finished step holds its deciding moment, and how the student leaves it.
+// Tests in the real window that a finished step holds its outcome, and how the student leaves it.
 // HALAB_ALL_SCREENSHOTS=1 plays every lab, and saves each held picture.
 
 #include "app/lab_window.h"
@@ -64,7 +64,7 @@ private Q_SLOTS:
         QVERIFY(view.state().highlightedNodes.contains("balancer"));
         QVERIFY(lab.page().findChild<StepStoryPanel*>()->view()->shownUntil() <= passed);
         const auto* banner = lab.page().findChild<CaptionStrip*>();
-        QVERIFY2(banner->sentence().contains(QRegularExpression("deciding moment, at .*: alertmanager-. has notified")),
+        QVERIFY2(banner->sentence().contains(QRegularExpression("when this step passed, at [0-9:.]+")),
             qPrintable(banner->sentence()));
         lab.pictures("moment-held");
 
@@ -131,10 +131,10 @@ private Q_SLOTS:
             const auto index = std::size_t(student.snapshot()->guide.currentStep);
             QVERIFY2(solveNextStep(student), student.story());
             const auto step = student.snapshot()->guide.steps[index];
-            if (!step.moment || step.moves)
+            if (!step.outcome || step.moves)
                 continue;
-            QCOMPARE(view.snapshot(), step.moment->snapshot);
-            heldPictures[int(index)] = {view.snapshot(), view.state(), describeLanes(), step.moment->outcome->now};
+            QCOMPARE(view.snapshot(), step.outcome->snapshot);
+            heldPictures[int(index)] = {view.snapshot(), view.state(), describeLanes(), step.outcome->snapshot->now};
             lab.picture(QString("moment-%1-%2").arg(name).arg(index + 1));
         }
         // One wait serves all steps. picture_truth does the same for every lab, without a window.

@@ -58,7 +58,6 @@ public:
         m_hands.reset();
     }
 
-    bool takesShortestWay() const { return m_seed == 0; }
     /// Returns the detour of the current step, for a failure message.
     const char* detourName() const { return m_detourName; }
 

@@ -5,12 +5,13 @@
 #include "app/lab_window.h"
 #include "app/picture/caption_claims.h"
 #include "app/picture/link_rules.h"
+#include "app/picture/result_rule.h"
 #include "app/picture/step_rules.h"
 #include "app/played_lab.h"
 #include "common/node_state/state_history.h"
 #include "gui/inspector/panel/inspector_header.h"
 #include "gui/workspace/panes/node_actions.h"
-#include "lab/words/event_captions.h"
+#include "lab/loading/loader.h"
 #include "lab/words/event_text.h"
 #include "support/registry.h"
 #include "support/shared_drill_runs.h"
@@ -158,37 +159,26 @@ private:
     void judgeFinishedStep(const lab::SnapshotPtr& snapshot, const lab::Runner& runner)
     {
         const auto& guide = snapshot->guide;
-        const auto& moment = guide.steps[std::size_t(m_step)].moment;
-        const auto& spec = runner.evidence().exercise().steps[std::size_t(m_step)];
+        const auto& moment = guide.steps[std::size_t(m_step)].outcome;
         m_view.showSnapshot(snapshot, m_history.forStep(*snapshot, guide, m_step));
         if (moment) {
             ++m_heldMomentCount;
             const auto before = cardRects();
-            m_view.showSnapshot(moment->snapshot, m_history.forMoment(*moment, guide));
+            m_view.showSnapshot(moment->snapshot, m_history.forOutcome(*moment, guide));
             const auto machine = &lab::NodeView::machine; // a pod that has been rescheduled since has to move
             if (cardRects() != before &&
                 std::ranges::equal(snapshot->nodes, moment->snapshot->nodes, {}, machine, machine))
                 report("layout", {"the cards move when the step ends"});
-            if (!test::isEvidenceOfStep(spec, moment->snapshot->now, runner))
-                report("moment", {"no check rests on the held moment"});
-            judgeMomentEvent(*moment);
+            report("result", test::findResultProblems(std::size_t(m_step), *moment->snapshot, m_view.state(), runner));
             judgeCards(false);
             report("colour", m_colors.findProblems(m_view));
             report("label", findMisplacedLabels(m_view));
         }
-        if (!moment && m_student.takesShortestWay() && test::restsOnSingleEvent(spec))
-            report("moment", {"nothing is held, although the step rests on an event"});
+        const auto& step = guide.steps[std::size_t(m_step)];
+        if (!moment && step.state == lab::StepState::Passed && step.kind.asksForCommands && !step.isJudgedOnCopy &&
+            step.mainCheck())
+            report("result", {"nothing is held, although the step observes the cluster"});
         judgeButtons();
-    }
-
-    void judgeMomentEvent(const lab::DecidingMoment& moment)
-    {
-        constexpr int bannerLengthMax = 190; // a longer one would make the strip grow, and move the cards
-        const auto banner = QString::fromStdString(lab::describeMoment(moment));
-        if (qEnvironmentVariableIsSet("HALAB_SHOW_OUTPUT"))
-            qInfo().noquote() << "step" << m_step + 1 << banner;
-        if (moment.event.id == 0 || moment.event.at > moment.snapshot->now || banner.size() > bannerLengthMax)
-            report("moment", {"the banner names no event, or is too long: " + banner});
     }
 
     void judgeButtons()
@@ -241,11 +231,17 @@ private Q_SLOTS:
     {
         QTest::addColumn<QString>("name");
         QTest::addColumn<int>("seed");
+        QTest::addColumn<bool>("isShort");
         const int seedCount = std::max(1, qEnvironmentVariableIntValue("HALAB_SEEDS"));
         for (const auto& name : test::sweptLabs()) {
             const int count = name == "lose-one-prometheus" ? test::WanderingStudent::detourCount : 1;
             for (int seed = 0; seed <= std::max(count, seedCount); ++seed)
-                QTest::addRow("%s, seed %d", qPrintable(name), seed) << name << seed;
+                QTest::addRow("%s, seed %d", qPrintable(name), seed) << name << seed << false;
+            const auto folder = (test::LabWindow::labs() + u'/' + name).toStdString();
+            const auto exercise =
+                lab::loadExercise(makeMachineHost()->host().disk(), folder, {}, 0, lab::LabPart::Short);
+            if (exercise && !exercise->otherParts.empty() && exercise->goal())
+                QTest::addRow("%s, short", qPrintable(name)) << name << 0 << true;
         }
     }
 
@@ -253,6 +249,7 @@ private Q_SLOTS:
     {
         QFETCH(const QString, name);
         QFETCH(const int, seed);
+        QFETCH(const bool, isShort);
         test::WanderingStudent student(seed);
         JudgedPicture picture(student);
         test::CaptionClaims captions;
@@ -269,7 +266,8 @@ private Q_SLOTS:
             return student.act(session);
         };
         test::playLab(
-            name, onSnapshot, [&](lab::Session&) { student.leave(); }, {}, beforeSecond);
+            name, onSnapshot, [&](lab::Session&) { student.leave(); }, {}, beforeSecond,
+            isShort ? lab::LabPart::Short : lab::LabPart::Long);
         for (const auto& problem : picture.problems())
             qWarning().noquote() << problem;
         QCOMPARE(picture.problems().size(), 0);

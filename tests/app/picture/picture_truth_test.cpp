@@ -184,8 +184,8 @@ class PictureTruthTest : public QObject {
 
     static QStringList heldTextsOf(const StateHistory& history, const lab::GuideView& guide, std::size_t step)
     {
-        const auto& moment = *guide.steps[step].moment;
-        const auto state = history.forMoment(moment, guide);
+        const auto& moment = *guide.steps[step].outcome;
+        const auto state = history.forOutcome(moment, guide);
         QStringList out;
         for (const auto& node : moment.snapshot->nodes)
             out << StateText::accessibleDescription(state, node) + node.stateText.c_str();
@@ -287,7 +287,7 @@ private Q_SLOTS:
             }
             compareReports();
             for (std::size_t i = 0; i < snapshot.guide.steps.size(); ++i)
-                if (snapshot.guide.steps[i].moment && !heldTexts.contains(i))
+                if (snapshot.guide.steps[i].outcome && !heldTexts.contains(i))
                     heldTexts[i] = heldTextsOf(picture.history, snapshot.guide, i);
         };
         const auto askNodes = [&](lab::Session& session) {
@@ -316,7 +316,7 @@ private Q_SLOTS:
             trace.unsubscribe(subscription);
             const auto guide = session.snapshot().guide;
             for (std::size_t i = 0; i < guide.steps.size(); ++i)
-                QCOMPARE(heldTexts.contains(i), guide.steps[i].moment != nullptr);
+                QCOMPARE(heldTexts.contains(i), guide.steps[i].outcome != nullptr);
             for (const auto& [step, texts] : heldTexts)
                 QCOMPARE(heldTextsOf(picture.history, guide, step), texts);
         };

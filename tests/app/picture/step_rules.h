@@ -1,6 +1,6 @@
 #pragma once
 
-// The rules for what the window says about a step: its held moment, its deadlines and its countdowns.
+// The rules for what the window says about a step: its deadlines and its countdowns.
 
 #include "exercise/snapshot.h"
 #include "gui/learn/guide/check_row.h"
@@ -15,48 +15,6 @@
 #include <map>
 
 namespace halab::test {
-
-/// Returns true if `check` waits for something to happen in the student's own cluster.
-inline bool awaitsEventInLab(const lab::Check& check)
-{
-    using enum lab::Temporal::Kind;
-    return check.predicate->questions().empty() && !check.predicate->requiredDrill() && !check.guard &&
-        check.temporal.kind != Never && check.temporal.kind != Always;
-}
-
-/// Returns true if the check of `step` that gives the most points waits for a notification or another single event.
-inline bool restsOnSingleEvent(const lab::Step& step)
-{
-    const auto main = std::ranges::max_element(step.checks, {}, &lab::Check::points);
-    return main != step.checks.end() && awaitsEventInLab(*main) && main->predicate->asOccurrence() &&
-        main->temporal.min > 0;
-}
-
-/// Returns true if the checks of `step` rest on something that happened just before `time`. That is what a check has
-/// waited for, a notification or decision that a check has counted, or the event that the lab names.
-inline bool isEvidenceOfStep(const lab::Step& step, Time time, const lab::Runner& runner)
-{
-    const auto isJustBefore = [&](Time at) { return at <= time && time - at < std::chrono::milliseconds{1500}; };
-    const auto hasEventJustBefore = [&](const std::string& eventKind, Duration delay) {
-        const auto& events = runner.evidence().events().of(eventKind);
-        return std::ranges::any_of(events, [&](const Event& event) { return isJustBefore(event.at + delay); });
-    };
-    if (step.moment.on && hasEventJustBefore(step.moment.on->kind, step.moment.after))
-        return true;
-    return std::ranges::any_of(step.checks, [&](const lab::Check& check) {
-        const auto* judge = runner.judge(check.id);
-        if (!judge || !awaitsEventInLab(check))
-            return false;
-        const Time passedAt = judge->anchor().at + judge->elapsed();
-        if (check.temporal.kind != lab::Temporal::Kind::Count)
-            return isJustBefore(passedAt) ||
-                isJustBefore(passedAt - std::chrono::seconds{1}); // it may have been polled
-        return isJustBefore(passedAt) ||
-            (time > passedAt &&
-                (hasEventJustBefore(kind::notificationReceived, {}) || hasEventJustBefore(kind::decision, {}) ||
-                    hasEventJustBefore(kind::alertReceived, {})));
-    });
-}
 
 /// Follows the deadlines of the current step, and the countdowns that the guide paints for them.
 class DeadlineRule {

@@ -28,12 +28,16 @@ private Q_SLOTS:
         const auto add = [](const char* text, const char* window, const char* terminal) {
             QTest::newRow(text) << text << window << terminal;
         };
-        add("{{do stop hook}}.", "Click **hook**, then *Stop*.", "Type `stop hook`.");
-        add("Wait. Then {{do kill $victim}}", "Wait. Then click **spare**, then *Kill*",
-            "Wait. Then type `kill spare`");
+        add("{{do stop hook}}.", "Press *Stop* on **hook**.", "Type `stop hook`.");
+        add("{{do stop hook}}. {{do kill spare}}", "Press *Stop* on **hook**. Click **spare**, then *Kill*",
+            "Type `stop hook`. Type `kill spare`");
+        add("{{do flag hook answer.delay=2s}}", "Press *Change the flag…* on **hook**",
+            "Type `flag hook answer.delay=2s`");
+        add("{{do partition NODE NODE}}", "Right-click the link and choose *Cut*", "Type `partition NODE NODE`");
+        add("Wait. Then {{do kill $victim}}", "Wait. Then press *Kill* on **spare**", "Wait. Then type `kill spare`");
         add("1. {{do start NODE}}", "1. Click its card, then *Start*", "1. Type `start NODE`");
         add("{{do reload hook spare}}", "Press *Reload* on **hook** and **spare**", "Type `reload hook spare`");
-        add("{{do partition hook spare}}", "Right-click the link between **hook** and **spare** and choose *Cut*",
+        add("{{do partition hook spare}}", "Press *Cut the link* on **hook**, for its link to spare",
             "Type `partition hook spare`");
         add("{{do skew hook 5m}}", "Right-click **hook** and choose *More faults*, then *Set clock*",
             "Type `skew hook 5m`");
@@ -46,7 +50,7 @@ private Q_SLOTS:
             "Type `query hook up == 0`");
         add("{{do play stop}}", "Press *Ring it*", "Type `play`");
         add("{{do continue}}", "Press *Continue*", "Press Enter");
-        add("{{do start $stopped}}", "Click **…**, then *Start*", "Type `start …`");
+        add("{{do start $stopped}}", "Press *Start* on **…**", "Type `start …`");
     }
 
     static void wordsActionForEachView()

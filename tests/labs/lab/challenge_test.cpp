@@ -222,7 +222,7 @@ private Q_SLOTS:
         addRow("kind: challenge", "kind: do", "needs a step of the kind “challenge”");
         addRow("finish:",
             "  - {id: b, title: B, text: B., kind: do, solve: [{wait: 1s}], checks: [{id: b, drill: passed}]}\nfinish:",
-            "the only step");
+            "the last step");
         addRow("[{restart: hook}]", "[{play: {}}]", "belongs into the “solve”");
         addRow("[{restart: hook}]", "[{drill: {failures: flood, promises: once}}]", "does not know “flood”");
         addRow("[{restart: hook}]", "[{drill: {failures: kill, promises: safe}}]", "does not know “safe”");

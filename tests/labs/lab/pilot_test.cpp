@@ -53,7 +53,7 @@ private:
     }
     void logMode()
     {
-        constexpr std::array modeNames{"student", "solving", "resuming", "repeating", "rehearsing"};
+        constexpr std::array modeNames{"student", "solving", "preparing", "resuming", "repeating", "rehearsing"};
         appendToLog(modeNames.at(std::size_t(m_controller.mode())));
     }
 

@@ -10,7 +10,7 @@
 namespace halab::app {
 
 struct RangeFields {
-    QString range = QStringLiteral("1m");
+    QString range = QStringLiteral("1h"); ///< Covers a whole lab, because rangeOf() begins with the lab.
     QString end;  ///< empty: now
     QString step; ///< empty: one that suits the range
 };

@@ -31,7 +31,7 @@ ChapterCard::ChapterCard(const ChapterInfo& chapter, QWidget* parent)
         auto* row = new ExerciseRow(lab, chapter.prerequisites, this);
         column->addWidget(row);
         m_rows << row;
-        m_exerciseCount += int(!lab.isChallenge && !lab.isClusterOnly);
+        m_exerciseCount += int(!lab.isChallenge && !lab.isPrologue && !lab.isClusterOnly);
     }
     column->addStretch(1);
     connect(&Theme::instance(), &Theme::changed, this, &ChapterCard::applyTheme);
@@ -45,7 +45,7 @@ void ChapterCard::setProgress(const QList<LabProgress>& progress, int nextIndex)
     m_finishedCount = 0;
     for (int i = 0; i < m_rows.size(); ++i) {
         m_rows[i]->setProgress(progress[i], i == nextIndex);
-        m_finishedCount += int(progress[i].finished && !m_rows[i]->lab().isChallenge);
+        m_finishedCount += int(progress[i].finished && !m_rows[i]->lab().isChallenge && !m_rows[i]->lab().isPrologue);
     }
     updateStatusLabel();
 }

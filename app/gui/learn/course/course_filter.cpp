@@ -32,13 +32,15 @@ void CourseFilter::setTracks(const QList<TrackInfo>& tracks)
     m_tracks = tracks;
     QList<Tab> choices{{.id = wholeCourseTabId, .title = tr("Whole course")}};
     for (const auto& offered : tracks)
-        choices.append({.id = trackTabId(offered), .title = offered.title, .about = offered.description});
+        choices.insert(offered.isMainPath ? 0 : choices.size(),
+            Tab{.id = trackTabId(offered), .title = offered.title, .about = offered.description});
     choices.append({.id = QStringLiteral("beginner"), .title = tr("Beginner")});
     choices.append({.id = QStringLiteral("intermediate"), .title = tr("Operator")});
     choices.append({.id = QStringLiteral("advanced"), .title = tr("Expert")});
     const QSignalBlocker blocker(this);
     setTabs(choices);
-    selectWholeCourse();
+    const bool hasChosen = QSettings().contains(trackSettingsKey);
+    setCurrent(hasChosen ? wholeCourseTabId : choices.first().id);
     for (const auto& key : {levelSettingsKey, trackSettingsKey})
         if (const auto stored = QSettings().value(key).toString(); button(stored))
             setCurrent(stored);

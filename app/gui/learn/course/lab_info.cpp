@@ -50,7 +50,8 @@ TrackInfo toTrackInfo(const lab::CourseTrack& track, const QList<LabInfo>& labs)
         .title = sanitizeLine(track.title),
         .description = sanitizeLine(track.description),
         .ending = sanitizeLine(track.ending),
-        .days = {}};
+        .days = {},
+        .isMainPath = track.isMainPath};
     const auto folderName = [](const LabInfo& lab) { return QFileInfo(lab.folder).fileName().toStdString(); };
     for (const auto& day : track.days) {
         auto& items = info.days.emplace_back();
@@ -121,6 +122,7 @@ CourseInfo readCourseInfo(const QString& folder)
             const auto& entry = course.entries.at(exercise.folder);
             lab.isChallenge = entry.isChallenge;
             lab.number = entry.number;
+            lab.isPrologue = entry.number == 0;
             for (const auto& symptom : entry.symptoms)
                 lab.symptoms << QString::fromStdString(symptom);
         }

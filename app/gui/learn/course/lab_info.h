@@ -33,13 +33,14 @@ struct LabInfo {
     QString stepTexts; ///< the texts of all steps, for searching
     QString configuration; ///< the flags and files of all nodes, for searching
     QString error; ///< why the lab's file failed to load; empty if it is valid
-    /// The lab's 1-based number within its list: the course, the user's own labs or the labs sent by a teacher. 0 if
-    /// the lab is in no list. Exercises and challenges are numbered separately.
+    /// The lab's 1-based number within its list: the course, the user's own labs or the labs sent by a teacher. 0 for
+    /// the prologue, and if the lab is in no list. Exercises and challenges are numbered separately.
     int number = 0;
     bool isChallenge = false;
     bool isClusterOnly = false; ///< True if the lab is only a cluster to experiment with, and has no steps or points.
     Origin origin = Origin::Unlisted;
     int passPoints = defaultPassPoints;
+    bool isPrologue = false; ///< The prologue gives no points towards the course.
 
     bool isInCourse() const { return origin == Origin::Course; }
     /// Returns true if the lab loads and has steps to complete.
@@ -74,6 +75,7 @@ struct TrackInfo {
     QString id, title, description;
     QString ending = {};
     QList<QList<Item>> days;
+    bool isMainPath = false;
 
     QStringList labIds() const;
 };

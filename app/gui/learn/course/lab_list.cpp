@@ -85,8 +85,9 @@ std::optional<LabInfo> LabList::findByFolder(const QString& folder) const
 
 int LabList::countInCategory(const LabInfo& lab) const
 {
-    return int(std::ranges::count_if(m_labs,
-        [&](const LabInfo& other) { return other.origin == lab.origin && other.isChallenge == lab.isChallenge; }));
+    return int(std::ranges::count_if(m_labs, [&](const LabInfo& other) {
+        return other.origin == lab.origin && other.isChallenge == lab.isChallenge && !other.isPrologue;
+    }));
 }
 
 Result<LabInfo> LabList::addOwnLab(const QString& name, const lab::LabBundle& lab)

@@ -1,5 +1,7 @@
 #include "gui/learn/course/recommendation.h"
 
+#include <algorithm>
+
 namespace halab::app {
 
 namespace {
@@ -7,13 +9,14 @@ namespace {
 bool labMatchesLevel(const LabInfo& lab, const QString& level) { return level.isEmpty() || lab.level == level; }
 
 /// Returns the index of the first unfinished course lab at or after `from`, or -1. Ignores labs that fail to load or
-/// don't match the level and track. A challenge counts as skipped if the lab after it is finished. A skipped challenge
-/// is returned only if nothing else is left.
+/// don't match the level and track, and the prologue once any lab is finished. A challenge counts as skipped if the lab
+/// after it is finished. A skipped challenge is returned only if nothing else is left.
 int firstUnfinishedIndex(int from, const QList<LabInfo>& labs, const QList<LabProgress>& progress, const QString& level,
     const QStringList& trackLabIds)
 {
+    const bool isPastPrologue = std::ranges::any_of(progress, &LabProgress::finished);
     const auto matchesFilters = [&](int i) {
-        return labs[i].isInCourse() && labMatchesLevel(labs[i], level) &&
+        return labs[i].isInCourse() && !(labs[i].isPrologue && isPastPrologue) && labMatchesLevel(labs[i], level) &&
             (trackLabIds.isEmpty() || trackLabIds.contains(labs[i].id));
     };
     int skippedChallenge = -1;
@@ -34,7 +37,7 @@ int lowestScoreIndex(const QList<LabInfo>& labs, const QList<LabProgress>& progr
 {
     int lowest = -1;
     for (int i = 0; i < labs.size(); ++i)
-        if (labs[i].isInCourse() && labs[i].error.isEmpty() && labMatchesLevel(labs[i], level))
+        if (labs[i].isInCourse() && !labs[i].isPrologue && labs[i].error.isEmpty() && labMatchesLevel(labs[i], level))
             if (lowest < 0 || progress[i].score < progress[lowest].score)
                 lowest = i;
     return lowest;

@@ -104,6 +104,16 @@ FinishCard::FinishCard(QWidget* parent)
     m_exportButton = new QPushButton(tr("Export for real servers"), this);
     m_exportButton->setObjectName(QStringLiteral("finishExport"));
     connect(m_exportButton, &QPushButton::clicked, this, &FinishCard::exportRequested);
+    m_goalButton = new QPushButton(tr("Reach a goal alone (optional)"), this);
+    m_goalButton->setObjectName(QStringLiteral("finishGoal"));
+    m_deeperButton = new QPushButton(tr("Go deeper (optional)"), this);
+    m_deeperButton->setObjectName(QStringLiteral("finishDeeper"));
+    m_deeperButton->setToolTip(tr("Open the long version of this lab, which has more experiments and questions"));
+    m_cardsButton = new QPushButton(tr("All my cards"), this);
+    m_cardsButton->setObjectName(QStringLiteral("finishCards"));
+    connect(m_goalButton, &QPushButton::clicked, this, [this] { Q_EMIT partRequested(lab::LabPart::Goal); });
+    connect(m_deeperButton, &QPushButton::clicked, this, [this] { Q_EMIT partRequested(lab::LabPart::Long); });
+    connect(m_cardsButton, &QPushButton::clicked, this, &FinishCard::cardsRequested);
     connect(report, &QPushButton::clicked, this, &FinishCard::reportRequested);
     connect(recording, &QPushButton::clicked, this, &FinishCard::saveRecordingRequested);
     connect(m_nextButton, &QPushButton::clicked, this, &FinishCard::nextExerciseRequested);
@@ -116,9 +126,13 @@ FinishCard::FinishCard(QWidget* parent)
     buttonColumn->setContentsMargins(0, 0, 0, 0);
     buttonColumn->addWidget(m_nextButton);
     m_nextButton->installEventFilter(this);
+    for (auto* button : {m_goalButton, m_deeperButton}) {
+        button->installEventFilter(this);
+        buttonColumn->addWidget(button);
+    }
     auto* otherButtons = new QWidget(buttons);
     auto* flow = new FlowLayout(otherButtons, 8, 0);
-    for (auto* button : {m_homeButton, resetButton, m_exportButton, report, recording}) {
+    for (auto* button : {m_homeButton, m_cardsButton, resetButton, m_exportButton, report, recording}) {
         button->setProperty("kind", "link");
         button->installEventFilter(this);
         flow->addWidget(button);
@@ -149,8 +163,8 @@ void FinishCard::show(const lab::GuideView& guide)
     if (!guide.finished)
         return;
     m_score->setText(describeScore(guide));
-    const auto* challenge = !guide.steps.empty() && guide.steps.front().moves ? &*guide.steps.front().moves : nullptr;
-    const bool isWon = challenge && guide.verdict == lab::ExerciseVerdict::Pass;
+    const auto* challenge = guide.goalMoves();
+    const bool isWon = challenge && guide.steps.size() == 1 && guide.verdict == lab::ExerciseVerdict::Pass;
     showDebrief(guide);
     m_heading->setText(isWon ? tr("★ Challenge won!") : tr("What to remember"));
     m_heading->setVisible(isWon || (!guide.finishText.empty() && !guide.incident));
@@ -163,7 +177,10 @@ void FinishCard::show(const lab::GuideView& guide)
         paragraphs << m_trackEnding;
     const auto text = paragraphs.join(QStringLiteral("\n\n")).toStdString();
     m_text->showText(text, findGlossaryTerms(labTextAsHtml(text)) - m_explainedTerms);
-    m_exportButton->setVisible(std::ranges::any_of(guide.steps, [](const auto& step) { return !step.rounds.empty(); }));
+    m_exportButton->setVisible(guide.offersExport);
+    m_goalButton->setVisible(guide.otherParts.contains(lab::LabPart::Goal));
+    m_deeperButton->setVisible(guide.otherParts.contains(lab::LabPart::Long));
+    m_cardsButton->setVisible(!guide.card.runs.empty());
     showLostPoints(guide);
     showPredictions(guide);
     showForks(guide.incident ? std::vector<lab::ForkView>() : guide.forks);

@@ -38,6 +38,8 @@ Q_SIGNALS:
     void reportRequested();
     void saveRecordingRequested();
     void exportRequested();
+    void partRequested(halab::lab::LabPart part);
+    void cardsRequested();
     void forkRequested(int index); ///< a "what if" variant was chosen; `index` is into GuideView::forks
     void showEventRequested(quint64 event);
 
@@ -60,8 +62,7 @@ private:
     WrapLabel* m_nextTitle = nullptr;
     QPushButton* m_nextButton = nullptr;
     QPushButton* m_homeButton = nullptr;
-    /// The "Export for real servers" button. It is shown only if a step of the exercise tested the cluster against a
-    /// series of failures (StepView::rounds).
+    QPushButton *m_goalButton = nullptr, *m_deeperButton = nullptr, *m_cardsButton = nullptr;
     QPushButton* m_exportButton = nullptr;
     QElapsedTimer m_sinceShown;
     QPoint m_cursorPosWhenShown;

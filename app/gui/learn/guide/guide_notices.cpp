@@ -91,12 +91,14 @@ void GuideNotices::show(const lab::GuideView& guide)
     const auto waiting = sanitizeText(guide.waitingFor);
     const bool isResuming = guide.isCatchingUp();
     m_waitingTitle->setText(isResuming ? tr("Restoring your progress") : tr("Getting ready"));
-    const QString progress = guide.stepsToResume > 0 && guide.ready
+    const bool isPreparing = guide.mode == lab::LabMode::Preparing;
+    const QString progress = isPreparing ? tr("The lab is preparing this step.")
+        : guide.stepsToResume > 0 && guide.ready
         ? tr("The lab is replaying the steps that you have finished. Steps left: %1").arg(guide.stepsToResume)
         : waiting.isEmpty() ? tr("The cluster is starting.")
                             : tr("Waiting until: %1").arg(waiting);
     m_waitingText->setText(QString(sanitizeText(guide.resumeNote) + u' ' + progress).trimmed());
-    m_waitingCard->setVisible((!guide.ready || isResuming) && !guide.finished);
+    m_waitingCard->setVisible((!guide.ready || isResuming || isPreparing) && !guide.finished);
     const auto previousText = m_problemText->text();
     showObstacles(guide);
     QWidget::setVisible(!m_waitingCard->isHidden() || !m_problemCard->isHidden());

@@ -74,6 +74,8 @@ Q_SIGNALS:
     void resetRequested();
     void homeRequested();
     void nextExerciseRequested();
+    void partRequested(halab::lab::LabPart part);
+    void cardsRequested();
     void reportRequested();
     void saveRecordingRequested();
     void exportRequested();

@@ -57,6 +57,8 @@ QWidget* GuidePanel::makeStepsArea()
     connect(m_finishCard, &FinishCard::homeRequested, this, &GuidePanel::homeRequested);
     connect(m_finishCard, &FinishCard::resetRequested, this, &GuidePanel::resetRequested);
     connect(m_finishCard, &FinishCard::nextExerciseRequested, this, &GuidePanel::nextExerciseRequested);
+    connect(m_finishCard, &FinishCard::partRequested, this, &GuidePanel::partRequested);
+    connect(m_finishCard, &FinishCard::cardsRequested, this, &GuidePanel::cardsRequested);
     connect(m_finishCard, &FinishCard::reportRequested, this, &GuidePanel::reportRequested);
     connect(m_finishCard, &FinishCard::exportRequested, this, &GuidePanel::exportRequested);
     connect(m_finishCard, &FinishCard::saveRecordingRequested, this, &GuidePanel::saveRecordingRequested);

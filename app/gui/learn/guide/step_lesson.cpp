@@ -61,7 +61,8 @@ QString StepLesson::labelText(const lab::StepView& step) const
         return tr("STEP %1: DONE").arg(m_number);
     if (step.state == lab::StepState::Skipped)
         return tr("STEP %1: SKIPPED").arg(m_number);
-    return step.moves && step.state == lab::StepState::Current ? tr("CHALLENGE") : tr("STEP %1").arg(m_number);
+    return step.moves && step.state == lab::StepState::Current ? (m_number == 1 ? tr("CHALLENGE") : tr("YOUR GOAL"))
+                                                               : tr("STEP %1").arg(m_number);
 }
 
 void StepLesson::show(const lab::StepView& step)

@@ -53,7 +53,7 @@ ContextHelp contextHelpOutsideLab(const QWidget* page, const QList<LabInfo>& lab
     int done = 0, exercises = 0, challenges = 0;
     for (const auto& lab : labs) {
         done += int(lab.isInCourse() && LabProgress::load(lab.id).finished);
-        exercises += int(lab.isInCourse() && !lab.isChallenge);
+        exercises += int(lab.isInCourse() && !lab.isChallenge && !lab.isPrologue);
         challenges += int(lab.isChallenge);
     }
     return {.overview = WindowHelp::tr("The course has %1 exercises and %2 challenges. You have finished %3 of them.")

@@ -2,6 +2,7 @@
 
 #include "common/open_cluster.h"
 #include "common/output/output_folder.h"
+#include "common/progress/card_store.h"
 #include "common/progress/incident_choice.h"
 #include "common/progress/saved_runs.h"
 #include "convert/imported_cluster.h"
@@ -13,6 +14,7 @@
 #include "gui/learn/course/lab_list.h"
 #include "gui/learn/course/recommendation.h"
 #include "gui/learn/guide/guide_panel.h"
+#include "gui/learn/report/card_collection.h"
 #include "gui/operate/cluster/cluster_page.h"
 #include "gui/operate/cluster/cluster_start.h"
 #include "gui/operate/cluster/recent_clusters.h"
@@ -33,6 +35,8 @@
 #include "lab/loading/lab_footprint.h"
 #include "lab/loading/loader.h"
 
+#include <QDate>
+
 #include <algorithm>
 #include <utility>
 
@@ -52,6 +56,17 @@ LabOpener::LabOpener(LabController& controller, WindowPages& pages, LabList& lis
     connect(pages.home(), &HomePage::buildClusterRequested, this, &LabOpener::showClusterPage);
     connect(pages.lab(), &LabPage::backRequested, this, &LabOpener::goHome);
     connect(pages.lab()->guide(), &GuidePanel::nextExerciseRequested, this, &LabOpener::openNext);
+    connect(pages.home(), &HomePage::reviewRequested, this, &LabOpener::openReview);
+    connect(pages.home(), &HomePage::cardsRequested, this, &LabOpener::showCards);
+    connect(pages.lab()->guide(), &GuidePanel::cardsRequested, this, &LabOpener::showCards);
+    connect(pages.lab()->guide(), &GuidePanel::partRequested, this, [this](lab::LabPart part) {
+        const auto& options = m_controller.options();
+        const OpenOptions overrides{.timing = QString::fromStdString(options.timing), .part = part};
+        if (m_list.find(m_openLabId))
+            open(m_openLabId, overrides);
+        else
+            openFolder(QString::fromStdString(options.labFolder), overrides);
+    });
     connect(pages.lab(), &LabPage::incidentEnded, this, [this] {
         const auto next = nextExercise();
         const bool teachesCause = next &&
@@ -105,6 +120,25 @@ void LabOpener::resume(const QString& labId)
     open(labId, run ? OpenOptions{.timing = QString::fromStdString(run->timing), .resume = *run} : OpenOptions());
 }
 
+/// Opens the goal of a finished lab. Its names change every day, and its timing is not the one that the student uses.
+void LabOpener::openReview(const QString& labId)
+{
+    auto timings = m_list.find(labId).value_or(LabInfo()).timings;
+    timings.removeAll(m_pages.home()->timing());
+    open(labId,
+        {.timing = timings.value(0),
+            .seed = std::uint64_t(QDate::currentDate().toJulianDay()),
+            .part = lab::LabPart::Review});
+}
+
+void LabOpener::showCards()
+{
+    QStringList ids;
+    for (const auto& lab : labs())
+        ids << lab.id;
+    (new CardCollection(loadCards(ids), m_pages.window()))->open();
+}
+
 lab::SessionOptions LabOpener::optionsFor(const LabInfo& lab, const QString& timing) const
 {
     auto options = m_options;
@@ -125,6 +159,7 @@ void LabOpener::openLab(const LabInfo& lab, const OpenOptions& overrides)
     if (overrides.speed > 0)
         options.speed = overrides.speed;
     options.resume = overrides.resume;
+    options.part = overrides.resume.part.value_or(overrides.part.value_or(options.part));
     if (overrides.seed != 0)
         options.seed = overrides.seed;
     if (!overrides.runtime.empty())
@@ -186,7 +221,7 @@ void LabOpener::startAndShowLab(
                 RecentClusters::rememberFolder(lab.folder);
             m_pages.lab()->begin(clusterFromSavedFolder(lab.folder, lab.title));
         } else {
-            m_pages.lab()->begin(lab, m_list.countInCategory(lab));
+            m_pages.lab()->begin(lab, m_list.countInCategory(lab), m_pages.home()->describePlaceOf(lab));
         }
         if (isDemo)
             m_pages.lab()->markPresented();
@@ -252,7 +287,8 @@ void LabOpener::openNext()
         return goHome(); // the start page shows that all are finished
     if (SavedRuns::load(lab->id))
         return resume(lab->id);
-    open(lab->id, {.timing = m_pages.isInLab() ? QString::fromStdString(m_controller.options().timing) : QString()});
+    const bool keepsTiming = m_pages.isInLab() && m_controller.options().part != lab::LabPart::Review;
+    open(lab->id, {.timing = keepsTiming ? QString::fromStdString(m_controller.options().timing) : QString()});
 }
 
 bool LabOpener::isLabOpen() const { return m_controller.isOpen(); }

@@ -53,6 +53,7 @@ public:
         /// The lab is opened to be presented. It then has the seed of its slides, and is not saved as progress.
         bool isDemo = false;
         std::uint64_t seed = 0; ///< Also the number of an incident. 0 leaves the choice to the lab.
+        std::optional<lab::LabPart> part = {}; ///< std::nullopt keeps the part from the base session options.
     };
     void open(const QString& labId, const OpenOptions& overrides);
     /// Opens the lab in `folder`. Asks for the student's consent first if it is an external lab.
@@ -66,6 +67,8 @@ public:
     void openLinked(const QString& folder, const lab::journal::Journal& journal, const PageLocation& location);
 
     /// Returns the base options for `lab`. An empty `timing` selects that of the start page.
+    void openReview(const QString& labId);
+    void showCards();
     lab::SessionOptions optionsFor(const LabInfo& lab, const QString& timing) const;
     LabList& list() const { return m_list; }
     const QList<LabInfo>& labs() const; ///< Returns all labs that are currently in the lab list.

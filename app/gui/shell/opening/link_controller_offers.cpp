@@ -75,7 +75,11 @@ void LinkController::copy()
 void LinkController::offerLab()
 {
     const auto snapshot = m_controller.snapshot();
-    const auto lab = share::loadLabFromFolder(m_controller.options().labFolder, snapshot->timing);
+    auto lab = share::loadLabFromFolder(m_controller.options().labFolder, snapshot->timing);
+    if (lab) {
+        lab->part = snapshot->guide.part;
+        lab->seed = snapshot->seed;
+    }
     const auto exercise = lab.and_then(lab::exerciseOf);
     if (!exercise)
         return showMessageBox(m_pages.window(), sanitizeText(exercise.error().toString()));

@@ -113,7 +113,7 @@ void RunFiles::continueRecordingFrom(Time moment)
         },
         Qt::SingleShotConnection);
     const LabOpener::OpenOptions overrides{
-        .timing = QString::fromStdString(recording.lab.timing), .runtime = "simulated"};
+        .timing = QString::fromStdString(recording.lab.timing), .runtime = "simulated", .part = recording.lab.part};
     if (listedLab != labs.end())
         m_labs.open(listedLab->id, overrides);
     else

@@ -81,7 +81,7 @@ void ClassHost::stopClosedServer()
 classroom::ClassTask ClassHost::beginTask(
     const classroom::ClassTask& task, const std::string& labFolder, const std::string& bundle)
 {
-    m_lesson = readLesson(labFolder, task.timing, task.incident);
+    m_lesson = readLesson(labFolder, task.timing, task.incident, lab::LabPart::Short);
     m_lesson.id = sanitizeLine(task.lab);
     m_lessons.pin(m_lesson);
     m_hasLabChanged = false;

@@ -28,7 +28,7 @@ const Lesson& LessonCache::lessonFor(const std::string& lab) const
     if (m_cache.size() >= cacheSizeMax)
         m_cache.erase(m_cache.begin());
     const auto* labInfo = info(lab);
-    auto lesson = labInfo ? readLesson(labInfo->folder.toStdString(), {}) : Lesson();
+    auto lesson = labInfo ? readLesson(labInfo->folder.toStdString(), {}, 0, lab::LabPart::Short) : Lesson();
     if (lesson.isEmpty())
         lesson.title = id;
     lesson.id = id;

@@ -116,10 +116,10 @@ void addNoteTitles(Lesson& lesson, const lab::Exercise& exercise)
 
 } // namespace
 
-Lesson readLesson(const std::string& folder, const std::string& timing, std::uint64_t incident)
+Lesson readLesson(const std::string& folder, const std::string& timing, std::uint64_t incident, lab::LabPart part)
 {
     const auto machine = makeMachineHost();
-    auto exercise = lab::loadExercise(machine->host().disk(), folder, timing, incident);
+    auto exercise = lab::loadExercise(machine->host().disk(), folder, timing, incident, part);
     Lesson lesson;
     if (!exercise)
         return lesson;

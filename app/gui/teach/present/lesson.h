@@ -1,5 +1,7 @@
 #pragma once
 
+#include "exercise/lab_part.h"
+
 #include <QList>
 #include <QMap>
 #include <QString>
@@ -41,6 +43,7 @@ struct Lesson {
 };
 
 /// Loads the lesson of the lab in `folder`. Returns an empty lesson on failure. `incident` is as for loadExercise().
-Lesson readLesson(const std::string& folder, const std::string& timing, std::uint64_t incident = 0);
+Lesson readLesson(const std::string& folder, const std::string& timing, std::uint64_t incident = 0,
+    lab::LabPart part = lab::LabPart::Long);
 
 } // namespace halab::app

@@ -10,7 +10,8 @@ namespace halab::app {
 
 Status SlideRecorder::open(lab::SessionOptions options)
 {
-    const auto exercise = lab::loadExercise(makeMachineHost()->host().disk(), options.labFolder, options.timing);
+    const auto exercise =
+        lab::loadExercise(makeMachineHost()->host().disk(), options.labFolder, options.timing, 0, options.part);
     HALAB_TRY(exercise);
     if (lab::runsOn(exercise->runtimes, "simulated"))
         options.runtime = "simulated";
@@ -18,7 +19,8 @@ Status SlideRecorder::open(lab::SessionOptions options)
         .runtime = options.runtime,
         .binaries = options.binaries,
         .timing = options.timing,
-        .seed = options.seed});
+        .seed = options.seed,
+        .part = options.part});
 }
 
 void SlideRecorder::addScene(const PlayedScene& played)

@@ -21,6 +21,7 @@ class StepStoryPanel : public QWidget {
     Q_OBJECT
 
 public:
+    const lab::StoryBuilder& story() const { return m_reader; }
     explicit StepStoryPanel(QWidget* parent = nullptr);
 
     using QWidget::show;

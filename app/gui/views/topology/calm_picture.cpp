@@ -16,8 +16,9 @@ bool needsAttention(const lab::NodeView& node, const lab::Snapshot& snapshot)
     const auto isFaultyLink = [&](const lab::LinkView& link) {
         return (link.cut || link.degraded) && (link.from == node.name || link.to == node.name);
     };
-    return isProcessDown(node) || node.state == lab::NodeState::Paused || node.notificationsSent > 0 ||
-        std::ranges::any_of(snapshot.links, isFaultyLink);
+    const bool hasNeverRun = node.stateSince <= snapshot.startedAt;
+    return (isProcessDown(node) && !hasNeverRun) || node.state == lab::NodeState::Paused ||
+        node.notificationsSent > 0 || std::ranges::any_of(snapshot.links, isFaultyLink);
 }
 
 } // namespace

@@ -21,8 +21,8 @@ constexpr qreal zoomMin = 0.1, zoomMax = 4, zoomStep = 1.2;
 constexpr qreal readableZoom = 0.8;
 constexpr qreal overviewZoom = 0.5; ///< The smallest zoom at which cards can be told apart.
 /// A view that is lower than this, and several times as wide, is the strip above an open file. It shows all cards of an
-/// exercise, and has no room for the zoom buttons.
-constexpr qreal stripHeightMaxEm = 14, stripAspectMin = 4, stripZoomMin = 0.35;
+/// exercise while their names stay legible, and then has no room for the zoom buttons.
+constexpr qreal stripHeightMaxEm = 14, stripAspectMin = 4, stripZoomMin = 0.7;
 constexpr qreal phoneWidthMaxEm = 32; ///< In a narrower window, the diagram shrinks rather than scroll sideways.
 constexpr qreal wheelAnglePerNotch = 120, pixelsPerNotch = 60;
 

@@ -42,7 +42,7 @@ void MomentHold::refresh()
     const auto snapshot = m_controller.snapshot();
     const bool holds = snapshot && m_step >= 0 && m_step < std::ssize(snapshot->guide.steps) && !m_isReleased &&
         m_controller.pauseReason().text.empty();
-    const auto moment = holds ? snapshot->guide.steps[std::size_t(m_step)].moment : nullptr;
+    const auto moment = holds ? snapshot->guide.steps[std::size_t(m_step)].outcome : nullptr;
     const bool holdsCopy = holds && snapshot->guide.steps[std::size_t(m_step)].isJudgedOnCopy;
     if (holdsCopy)
         prepareCopy(snapshot->guide);

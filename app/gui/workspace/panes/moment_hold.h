@@ -11,7 +11,7 @@ namespace halab::app {
 
 class LabController;
 
-/// Decides whether the picture and the story hold a deciding moment. They do while the guide shows a finished step,
+/// Decides whether the picture and the story hold a step's outcome. They do while the guide shows a finished step,
 /// until the student returns to the present or acts on the cluster. A pause with a text of its own takes precedence.
 /// For a step that was judged on simulated copies, the picture holds the last of them.
 class MomentHold : public QObject {
@@ -27,7 +27,7 @@ public:
 
 Q_SIGNALS:
     /// At most one argument is set. Both are nullptr for the present.
-    void changed(const std::shared_ptr<const halab::lab::DecidingMoment>& moment,
+    void changed(const std::shared_ptr<const halab::lab::StepOutcome>& moment,
         const std::shared_ptr<const halab::app::TrialPicture>& copy);
 
 private:
@@ -36,7 +36,7 @@ private:
     void prepareCopy(const lab::GuideView& guide);
 
     LabController& m_controller;
-    std::shared_ptr<const lab::DecidingMoment> m_moment;
+    std::shared_ptr<const lab::StepOutcome> m_moment;
     std::shared_ptr<const lab::DrillTrials> m_replayedTrials;
     std::shared_ptr<const TrialPicture> m_preparedCopy; ///< Of m_replayedTrials. nullptr while the replay runs.
     std::shared_ptr<const TrialPicture> m_shownCopy;

@@ -86,14 +86,12 @@ void RewindController::showSnapshot(const lab::SnapshotPtr& snapshot)
 }
 
 void RewindController::hold(
-    const std::shared_ptr<const lab::DecidingMoment>& moment, const std::shared_ptr<const TrialPicture>& copy)
+    const std::shared_ptr<const lab::StepOutcome>& moment, const std::shared_ptr<const TrialPicture>& copy)
 {
     m_heldCopy = copy;
     m_heldMoment = m_latestSnapshot ? moment : nullptr;
-    if (m_heldMoment) {
-        m_heldState = m_stateHistory.forMoment(*moment, m_latestSnapshot->guide);
-        m_heldOutcomeState = m_stateHistory.forPassedStep(*moment->outcome, m_latestSnapshot->guide, moment->step);
-    }
+    if (m_heldMoment)
+        m_heldState = m_stateHistory.forOutcome(*moment, m_latestSnapshot->guide);
     if (!m_latestSnapshot || !isLive())
         return;
     m_panes.topology.showMessages({});
@@ -111,7 +109,7 @@ void RewindController::showLivePicture()
     if (!m_heldMoment)
         return showTopology(m_latestSnapshot);
     m_panes.topology.showSnapshot(m_heldMoment->snapshot, m_heldState);
-    m_evidence->showSnapshot(m_heldMoment->outcome, m_heldOutcomeState, {});
+    m_evidence->showSnapshot(m_heldMoment->snapshot, m_heldState, {});
 }
 
 void RewindController::showTopology(const lab::SnapshotPtr& snapshot, const PastMomentPtr& past)

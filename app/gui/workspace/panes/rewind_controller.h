@@ -67,8 +67,7 @@ public:
     /// node state. `step` is 0-based, or -1 if no step is being reviewed.
     void setReviewedStep(int step);
     /// Shows `moment` in the picture and the evidence, or `copy` in the picture. Shows the present if both are nullptr.
-    void hold(
-        const std::shared_ptr<const lab::DecidingMoment>& moment, const std::shared_ptr<const TrialPicture>& copy);
+    void hold(const std::shared_ptr<const lab::StepOutcome>& moment, const std::shared_ptr<const TrialPicture>& copy);
     void replayLastAction();
     InstantReplay& replay() { return m_replay; }
     /// Sets what the cards display in a run without steps.
@@ -96,8 +95,8 @@ private:
     ViewHistory m_history;
     StateHistory m_stateHistory;
     int m_reviewedStep = -1;
-    std::shared_ptr<const lab::DecidingMoment> m_heldMoment;
-    TopologyState m_heldState, m_heldOutcomeState;
+    std::shared_ptr<const lab::StepOutcome> m_heldMoment;
+    TopologyState m_heldState;
     std::shared_ptr<const TrialPicture> m_heldCopy;
     lab::TopologyDisplayOptions m_defaultDisplay;
     lab::SnapshotPtr m_latestSnapshot;

@@ -12,6 +12,7 @@
 #include "gui/views/topology/topology_view.h"
 #include "gui/workspace/panes/card_form.h"
 #include "gui/workspace/panes/card_placement.h"
+#include "gui/workspace/panes/flag_form.h"
 #include "gui/workspace/panes/lab_panes.h"
 #include "gui/workspace/panes/node_actions.h"
 #include "gui/workspace/panes/rewind_controller.h"
@@ -37,6 +38,13 @@ QStringList findActiveSilenceIds(const LabAccess::Answer& response)
         if (silences->at(i)["status"]["state"].text() == "active")
             ids << QString::fromStdString(silences->at(i)["id"].text());
     return ids;
+}
+
+bool isLinkCut(const lab::Snapshot& snapshot, const lab::CardButton& button)
+{
+    return std::ranges::any_of(snapshot.links, [&](const lab::LinkView& link) {
+        return link.cut && std::minmax(link.from, link.to) == std::minmax(button.node, button.otherNode);
+    });
 }
 
 } // namespace
@@ -98,7 +106,11 @@ bool StepButton::isOffered() const
     const auto* inspector = m_run.inspector();
     switch (m_action->kind) {
     case Fault:
+        if (!m_action->otherNode.empty())
+            return isLinkCut(*m_snapshot, *m_action) == lab::faultNamed(m_action->verb)->undoesAnother();
         return lab::faultNamed(m_action->verb)->isPossibleIn(view->state);
+    case ChangeFlag:
+        return true;
     case NewSilence:
         return view->state == lab::NodeState::Running;
     case ExpireSilence:
@@ -155,7 +167,11 @@ void StepButton::perform()
 {
     switch (m_action->kind) {
     case lab::CardButton::Kind::Fault:
+        if (!m_action->otherNode.empty())
+            return m_lab.perform({.fault = m_action->verb, .node = m_action->node, .otherNode = m_action->otherNode});
         return Q_EMIT m_run.nodeActionRequested(node(), m_action->verb);
+    case lab::CardButton::Kind::ChangeFlag:
+        return openForm(new FlagForm(m_lab, *m_action));
     case lab::CardButton::Kind::NewSilence:
         return openSilenceForm();
     case lab::CardButton::Kind::ExpireSilence:
@@ -178,10 +194,15 @@ void StepButton::openPage()
 
 void StepButton::openSilenceForm()
 {
-    if (m_form)
-        m_form->dismiss();
     auto* form = new SilenceDialog(m_lab, node());
     form->makeInline();
+    openForm(form);
+}
+
+void StepButton::openForm(QDialog* form)
+{
+    if (m_form)
+        m_form->dismiss();
     m_form = new CardForm(m_run, node(), form);
     refresh();
 }

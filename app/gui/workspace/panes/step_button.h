@@ -2,6 +2,7 @@
 
 #include "exercise/snapshot.h"
 
+#include <QDialog>
 #include <QPointer>
 #include <QPushButton>
 
@@ -38,6 +39,7 @@ private:
     void perform();
     void openPage();
     void openSilenceForm();
+    void openForm(QDialog* form);
     void expireOnlySilence();
 
     LabAccess& m_lab;

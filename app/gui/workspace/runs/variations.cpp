@@ -66,7 +66,8 @@ void Variations::play(int index, std::optional<std::size_t> value, const Variati
         .timing = snapshot->timing,
         .seed = snapshot->seed,
         .index = std::size_t(index),
-        .sliderValueIndex = value});
+        .sliderValueIndex = value,
+        .part = snapshot->guide.part});
 }
 
 /// Shows the result of simulating a variation of the exercise. If the student chose the variation with a slider, its

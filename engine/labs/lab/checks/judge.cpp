@@ -202,7 +202,7 @@ void Judge::update(const Anchor& anchor, EventId seenSince, Evidence& evidence)
 {
     using T = Temporal::Kind;
     // A challenge is tried again and again. So it explains one try, once that is over, and keeps to what it said.
-    const bool isTry = (evidence.exercise().isChallenge() || evidence.exercise().incident) && m_check->temporal.kind != T::Once;
+    const bool isTry = (evidence.exercise().isCheckOfGoal(*m_check) || evidence.exercise().incident) && m_check->temporal.kind != T::Once;
     const EvidenceScope before{.since = isTry ? anchor.event : seenSince, .notBefore = zeroTime};
     if (m_settled) {
         if (m_verdict == ExerciseVerdict::Fail && !isTry) {
@@ -234,12 +234,6 @@ void Judge::update(const Anchor& anchor, EventId seenSince, Evidence& evidence)
         m_running = false;
 }
 
-void Judge::setSupportingEvent(const Event* event)
-{
-    if (event && (!m_supportingEvent || m_supportingEvent->id != event->id))
-        m_supportingEvent = *event;
-}
-
 void Judge::leaveUntold()
 {
     decide(ExerciseVerdict::Unknown, Duration::zero(), true);
@@ -254,7 +248,6 @@ void Judge::once(const Now& now)
     const auto found = m_check->predicate->evaluate(now.scope, now.evidence);
     if (found.truth == Truth::True) {
         decide(ExerciseVerdict::Pass, found.at - now.anchor.at, true);
-        setSupportingEvent(found.event);
     } else if (question && found.truth == Truth::False) {
         // A wrong answer fails until a better one comes.
         if (found.at > m_lastAnswerAt)
@@ -294,7 +287,6 @@ void Judge::eventually(const Now& now)
         if (when > latest)
             return failUnless(now, when - latest, now.since);
         decide(ExerciseVerdict::Pass, when, true);
-        setSupportingEvent(found.event);
     } else if (now.since > latest + now.late + now.evidence.delay()) {
         decide(ExerciseVerdict::Fail, now.since, true);
     }
@@ -351,7 +343,6 @@ void Judge::count(const Now& now)
     const bool over = now.since > std::max(to, m_peersDecidedAt - now.anchor.at) + now.late;
     int inside = 0, early = 0;
     Time first = zeroTime, last = zeroTime;
-    const Event* lastCounted = nullptr;
     std::optional<Duration> missed; ///< the window, by the one that missed it: how far from the anchor it came
     for (const auto* event : events) {
         const auto when = event->at - now.anchor.at;
@@ -362,7 +353,6 @@ void Judge::count(const Now& now)
             continue;
         ++(when < from ? early : inside);
         last = event->at;
-        lastCounted = event;
         if (first == zeroTime) {
             first = event->at;
             m_facts["from"] = field::from(*event);
@@ -387,10 +377,6 @@ void Judge::count(const Now& now)
     }
     if (time.apartMax > Duration::zero() && inside >= std::max(2, time.min) && !isApart(now, last - first))
         return;
-    if (lastCounted && inside >= time.min) {
-        const auto* decision = time.max == 1 ? findPeerDeduplication(*lastCounted, now.evidence) : nullptr;
-        setSupportingEvent(decision ? decision : lastCounted);
-    }
     const auto found = first == zeroTime ? now.since : first - now.anchor.at;
     if (over && inside == 0 && time.min == 0)
         decideSilence(now, found);
@@ -505,7 +491,7 @@ CheckMessage Judge::textNow(Evidence& evidence) const
     if (m_verdict != ExerciseVerdict::Fail || (kind != T::Eventually && kind != T::Always) || feedback.empty() ||
         feedback.back().when || m_text.text != fillText(feedback.back().say, m_facts, evidence))
         return m_text;
-    if (evidence.exercise().isChallenge() ||
+    if (evidence.exercise().isCheckOfGoal(*m_check) ||
         m_check->predicate->evaluate(judge_detail::scopeOf(m_check->temporal, m_anchor), evidence).truth != Truth::True)
         return m_text;
     return kind == T::Always ? CheckMessage(withRetryAdvice(I18n::tr("This is true again, but it was not true all the time."), evidence), true)

@@ -91,9 +91,6 @@ public:
     std::string holder() const { return m_facts.contains("holder") ? m_facts.at("holder") : std::string(); }
     /// How far the thing is that it waits for, 0–1, where that says so.
     double progress() const { return m_progress; }
-    /// Returns the event that the check's success rests on, or nullptr if it has none, or has not succeeded yet. Of
-    /// counted notifications, that is the last one. If only one is allowed, it is a peer's decision not to repeat it.
-    const Event* supportingEvent() const { return m_supportingEvent ? &*m_supportingEvent : nullptr; }
     /// When its clock began.
     const Anchor& anchor() const { return m_anchor; }
     /// Until the end of its window, where nothing but time can decide it any more; else 0.
@@ -120,7 +117,6 @@ private:
     /// Of a check that has failed: what it says has to fit what has happened since.
     void noteLater(const Evidence& evidence);
     void waitForTheRest(Duration first);
-    void setSupportingEvent(const Event* event);
     void leaveUntold();
     void decide(ExerciseVerdict verdict, Duration elapsed, bool settled);
     int pointsNow() const;
@@ -136,7 +132,6 @@ private:
 
     const Check* m_check;
     Anchor m_anchor;
-    std::optional<Event> m_supportingEvent;
     Time m_lastActionAt = zeroTime;
     Time m_peersDecidedAt = zeroTime; ///< When the last Alertmanager stops waiting to send a counted notification.
     int m_counted = 0;

@@ -25,14 +25,4 @@ std::map<std::string, Time> findPeerDeadlines(const std::vector<const Event*>& n
     return out;
 }
 
-const Event* findPeerDeduplication(const Event& notification, const Evidence& evidence)
-{
-    if (notification.kind != kind::notificationReceived)
-        return nullptr;
-    return evidence.events().first(kind::decision, notification.id, [&](const Event& decision) {
-        return decision.reason == reason::deduplicated && decision.node != field::from(notification) &&
-            field::group(decision) == field::group(notification);
-    });
-}
-
 } // namespace halab::lab

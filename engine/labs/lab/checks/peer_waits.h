@@ -12,7 +12,4 @@ namespace halab::lab {
 /// latest time at which a duplicate from that node can arrive. A count of notifications is not final before then.
 std::map<std::string, Time> findPeerDeadlines(const std::vector<const Event*>& notifications, const Evidence& evidence);
 
-/// Returns the first decision of a peer not to repeat `notification`, or nullptr.
-const Event* findPeerDeduplication(const Event& notification, const Evidence& evidence);
-
 } // namespace halab::lab

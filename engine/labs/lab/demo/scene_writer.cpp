@@ -161,7 +161,7 @@ void SceneWriter::addStoryboardScene(SceneCue cue, const StepView& view, std::ve
     if (isQuestion && view.kind.isPrediction)
         m_openPredictions.insert(cue.id);
     if (cue.trigger == SceneTrigger::Kind::Moment)
-        scene.moment = view.moment;
+        scene.moment = view.outcome;
     out.push_back(std::move(scene));
 }
 
@@ -205,16 +205,17 @@ void SceneWriter::addPremise(Scene& question, const StepView& view, std::vector<
     }
 }
 
-/// Lets a picture show the deciding moment that its scene is about, unless the audience has already seen a later one.
+/// Lets a picture show the outcome of the step that its scene is about, unless the audience has already seen a later
+/// one.
 void SceneWriter::chooseMoment(Scene& scene, const GuideView& guide) const
 {
     auto step = std::size_t(scene.step);
     const auto asksAboutPreviousStep = [](const StepView& view) {
-        return !view.moment && view.kind.onlyAsksQuestions && !view.kind.isPrediction;
+        return !view.outcome && view.kind.onlyAsksQuestions && !view.kind.isPrediction;
     };
     while (step > 0 && asksAboutPreviousStep(guide.steps.at(step)))
         --step;
-    const auto& moment = guide.steps.at(step).moment;
+    const auto& moment = guide.steps.at(step).outcome;
     if (moment && moment->snapshot->now >= m_shownUntil && scene.subject == SceneSubject::Picture)
         scene.moment = moment;
 }

@@ -151,6 +151,7 @@ template <class Io> void fields(Io& io, Journal& journal)
     io("solve_counts", journal.solvedStepsKeepPoints);
     io("resume", journal.resume);
     io("edits_design", journal.editsDesign);
+    io("part", journal.part);
     io("entries", journal.entries);
 }
 

@@ -116,6 +116,7 @@ struct Journal {
     std::vector<JournalEntry> entries{}; ///< The recorded inputs of the run, in chronological order.
     /// True for a cluster, unless the journal is from before release 1.4. See SessionOptions::usesLegacyEditing.
     bool editsDesign = false;
+    std::string part{}; ///< See labPartNamed().
 };
 
 /// Maximum number of entries in a journal. Beyond it, only inputs that change the cluster are recorded, and

@@ -47,7 +47,9 @@ JournaledSession::JournaledSession(std::unique_ptr<Session> session, const Sessi
           .solvedStepsKeepPoints = options.solveCounts,
           .resume = options.resume,
           .entries = {},
-          .editsDesign = m_session->exercise().isCluster() && !options.usesLegacyEditing}
+          .editsDesign = m_session->exercise().isCluster() && !options.usesLegacyEditing,
+          .part =
+              std::string(m_session->exercise().part == LabPart::Long ? "" : labPartName(m_session->exercise().part))}
 {
     m_journal.resume.openEdits.clear(); // the LessonController repeats them as inputs
     for (const auto& step : withAssumedLoads(options.resume).steps)

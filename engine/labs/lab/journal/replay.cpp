@@ -118,6 +118,7 @@ SessionOptions replayOptions(const Journal& journal, const SessionOptions& optio
     auto merged = options;
     merged.runtime = journal.runtime;
     merged.timing = journal.timing;
+    merged.part = labPartNamed(journal.part);
     merged.seed = journal.seed;
     merged.headless = journal.headless;
     merged.solveCounts = journal.solvedStepsKeepPoints;

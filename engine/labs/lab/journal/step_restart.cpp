@@ -65,11 +65,12 @@ bool isSameMove(const JournalEntry& earlier, const JournalEntry& later)
             before.otherNode == after.node && !before.node.empty();
 }
 
-/// Returns the index of the first entry of the student's last move, or std::nullopt if there is no move.
-std::optional<std::size_t> findLastMove(const std::vector<JournalEntry>& entries)
+/// Returns the index of the first entry of the student's last move, or std::nullopt if there is no move from the
+/// index `first` on.
+std::optional<std::size_t> findLastMove(const std::vector<JournalEntry>& entries, std::size_t first)
 {
     std::optional<std::size_t> out;
-    for (auto i = entries.size(); i-- > 0;) {
+    for (auto i = entries.size(); i-- > first;) {
         if (!isMove(entries[i]))
             continue;
         if (out && !isSameMove(entries[i], entries[*out]))
@@ -111,13 +112,15 @@ Result<StepRestartPlan> planStepRestart(JournaledSession& run, StepRestartMode m
         return truncateAtStepStart(journal, start);
     StepRestartPlan out{.journal = journal, .until = {}, .hints = {}};
     if (mode == StepRestartMode::UndoLastMove) {
-        const auto move = findLastMove(journal.entries);
-        if (!move || !run.exercise().isChallenge())
+        const auto first = run.exercise().isChallenge() ? 0 : start.entryCount; // earlier steps are replayed as a whole
+        const auto move = findLastMove(journal.entries, first);
+        if (!move || !run.runner().countsMoves())
             return fail(ErrorKind::InvalidInput, "there is no move of a challenge to undo");
         if (canReplayExactly)
             return truncateAtStepStart(
                 journal, {.stepId = start.stepId, .position = journal.entries[*move].position, .entryCount = *move});
-        std::ranges::copy_if(std::span(journal.entries).first(*move), std::back_inserter(out.inputs), isMove);
+        std::ranges::copy_if(
+            std::span(journal.entries).subspan(first, *move - first), std::back_inserter(out.inputs), isMove);
     }
     out.journal.entries.clear();
     if (!run.isResuming()) // while resuming, the existing saved run is still current

@@ -103,7 +103,7 @@ Result<std::unique_ptr<Session>> Session::open(SessionOptions options)
 {
     const auto machine = makeMachineHost();
     auto exercise = loadExercise(machine->host().disk(), options.labFolder, options.timing,
-        options.seed != 0 ? options.seed : options.resume.seed);
+        options.seed != 0 ? options.seed : options.resume.seed, options.resume.part.value_or(options.part));
     HALAB_TRY(exercise);
     return open(std::move(options), std::move(*exercise));
 }
@@ -117,6 +117,7 @@ Result<std::unique_ptr<Session>> Session::open(SessionOptions options, Exercise 
         return fail(ErrorKind::InvalidInput,
             I18n::tr("This exercise sets the clock of a server. The real programs use the clock of this machine."));
     options.timing = exercise.timing;
+    options.part = exercise.part;
     if (exercise.incident)
         options.seed = exercise.seed;
     exercise.controls = options.controls;
@@ -200,7 +201,7 @@ LabSession::LabSession(SessionOptions options, Exercise exercise, std::unique_pt
             [this](DrillWish request) { return m_incidentTry->adaptDrill(std::move(request)); });
     }
     m_fired = std::make_unique<PostedAlerts>(*this, m_student->clock(), m_fleet.get());
-    m_moments = std::make_unique<DecidingMoments>(*m_runner, static_cast<Evidence&>(*this));
+    m_outcomes = std::make_unique<StepOutcomes>(*m_runner, static_cast<Evidence&>(*this));
     m_stops = std::make_unique<StopPoints>(m_exercise, *m_runner, static_cast<Evidence&>(*this));
     m_stops->setLabPauses(m_options.labPauses);
     m_outside = std::make_unique<OutsideAccess>(*m_world, *m_student, *m_fleet, *m_view, *m_runner, *m_stops);
@@ -251,9 +252,12 @@ Status LabSession::begin(bool skipsWarmUp)
     return {};
 }
 
-void LabSession::endFastForwardIfDone()
+/// Skips idle time while the lab prepares a step. Stops skipping, also after the warm-up, once the student can act.
+void LabSession::updateFastForward()
 {
-    if (!m_warmUpDeadline || (m_runner->isReady() ? m_autopilot->resumer().isBusy() : now() < *m_warmUpDeadline))
+    if (m_runner->isPreparing() && !std::exchange(m_warmUpDeadline, now()))
+        setFastForward(*m_world, true);
+    if (!m_warmUpDeadline || (m_runner->isReady() ? isGettingToStep() : now() < *m_warmUpDeadline))
         return;
     m_warmUpDeadline.reset();
     setFastForward(*m_world, false);
@@ -262,7 +266,7 @@ void LabSession::endFastForwardIfDone()
 double LabSession::speed() const
 {
     const double requested = m_world->speed();
-    const bool isFast = isVirtual() ? m_autopilot && m_autopilot->resumer().isBusy() : isFastForwarding(*m_world);
+    const bool isFast = isVirtual() ? m_autopilot && isGettingToStep() : isFastForwarding(*m_world);
     return isFast && requested > 0 ? std::max(requested, session_detail::reportedFastForwardSpeed) : requested;
 }
 
@@ -281,10 +285,11 @@ void LabSession::noteEvent(const Event& event)
         return m_runner->noteSecret(event);
     m_runner->noteNarration(event);
     m_stops->onEvent(event);
-    m_moments->onEvent(event);
     if (canStop() && m_stops->shouldPauseAt(event))
         m_outside->pauseWorld();
-    if (m_demo && m_demo->onEvent(event, m_autopilot->isActing()))
+    if (m_demo && m_runner->isPreparing() && event.kind == kind::stepStarted)
+        m_preparedStepStart = event;
+    if (m_demo && !m_runner->isPreparing() && m_demo->onEvent(event, m_autopilot->isActing()))
         pauseForScene();
     if (!isNews)
         return;
@@ -351,7 +356,7 @@ void LabSession::tick()
     if (m_outside->takeUnattendedPlay() && m_autopilot->mode() == LabMode::Student)
         (void)m_autopilot->play(); // fails only if the button's actions are already running
     m_autopilot->tick();
-    endFastForwardIfDone();
+    updateFastForward();
     pollDemo();
     // Hidden faults are drawn as soon as finding them is no longer the puzzle.
     const auto& steps = m_exercise.steps;
@@ -371,7 +376,7 @@ void LabSession::judge()
         m_recorder->recordEvaluation([this] { m_runner->update(); });
     else
         m_runner->update();
-    m_moments->capture([this] {
+    m_outcomes->capture([this] {
         auto picture = m_view->snapshot();
         picture.runtime = m_options.runtime;
         m_isShown = true;
@@ -401,7 +406,12 @@ void LabSession::setDemo(const std::optional<DemoStart>& start)
 
 void LabSession::pollDemo()
 {
-    if (m_demo && !isResuming() && m_demo->poll(isSolving(), solveError()))
+    if (!m_demo || m_runner->isPreparing())
+        return;
+    const auto stepStart = std::exchange(m_preparedStepStart, std::nullopt);
+    if (stepStart)
+        (void)m_demo->onEvent(*stepStart, false); // pauses also without a scene, because the step has to be solved
+    if (!isResuming() && (m_demo->poll(isSolving(), solveError()) || stepStart))
         pauseForScene();
 }
 
@@ -451,7 +461,7 @@ Snapshot LabSession::fullSnapshot()
     m_outside->linkBrowserWays(out.guide, *this);
     m_isShown = false;
     m_autopilot->fillGuideView(out.guide);
-    m_moments->fillGuideView(out.guide);
+    m_outcomes->fillGuideView(out.guide);
     for (auto& step : out.guide.steps) {
         step.productionCommand = m_view->withPublishedAddresses(std::move(step.productionCommand));
         step.tryCommand = isVirtual() ? std::string() : m_view->withPublishedAddresses(std::move(step.tryCommand));
@@ -557,6 +567,8 @@ Status LabSession::runCommand(const LabCommand& command, Actor by)
     const auto* fault = faultNamed(command.fault);
     if (!fault)
         return fail(ErrorKind::InvalidInput, "unknown action “" + command.fault + "”");
+    if (by == Actor::Student && m_runner->isPreparing())
+        return fail(ErrorKind::InvalidInput, I18n::tr("The lab is still preparing this step. Try again in a moment."));
     if (by == Actor::Student && isResuming()) // it would spoil a step that was done already
         return fail(ErrorKind::InvalidInput, "The lab is still repeating your finished steps. Try again in a moment.");
     for (const auto& node : {command.node, command.otherNode}) {
@@ -579,7 +591,7 @@ Status LabSession::runCommand(const LabCommand& command, Actor by)
         host->trace().record(kind::fault, faultEventFields(command, by));
     }
     // A start that has failed was a move all the same.
-    const bool isMove = m_exercise.isChallenge() && (by == Actor::Student || by == Actor::Solve);
+    const bool isMove = m_runner->countsMoves() && (by == Actor::Student || by == Actor::Solve);
     if (isMove && (done || state(command.node) != stateBefore))
         m_student->trace().record(kind::move, faultEventFields(command, by));
     if (done && by == Actor::Student && isVirtual())

@@ -12,7 +12,7 @@
 #include "lab/demo/demo_director.h"
 #include "lab/evidence/evidence.h"
 #include "lab/live/cluster_editor.h"
-#include "lab/live/deciding_moments.h"
+#include "lab/live/step_outcomes.h"
 #include "lab/live/pace_log.h"
 #include "lab/live/session_view.h"
 #include "lab/live/stop_points.h"
@@ -44,7 +44,7 @@ public:
     void setLabPauses(bool on) override { m_stops->setLabPauses(on); }
     void setWaitsForReader(bool on) override { m_stops->setWaitsForReader(on); }
     void setDemo(const std::optional<DemoStart>& start) override;
-    DemoMove takeDemoMove() override { return m_demo ? m_demo->takeMove() : DemoMove(); }
+    DemoMove takeDemoMove() override { return m_demo && !m_runner->isPreparing() ? m_demo->takeMove() : DemoMove(); }
     Status perform(const LabCommand& command, Actor by) override;
     std::uint64_t request(const std::string& node, http::Request request, Duration timeout, Answer answer) override;
     void cancelRequest(std::uint64_t number) override { m_calls.erase(number); }
@@ -117,7 +117,8 @@ private:
     const ApiResponse* said(const std::string& node, const std::string& path) const;
     void watchStarting();
     void watchPace();
-    void endFastForwardIfDone();
+    void updateFastForward();
+    bool isGettingToStep() const { return m_autopilot->resumer().isBusy() || m_runner->isPreparing(); }
     void armTick();
 
     SessionOptions m_options;
@@ -144,11 +145,12 @@ private:
     std::unique_ptr<Runner> m_runner;
     std::unique_ptr<Autopilot> m_autopilot;
     std::unique_ptr<DemoDirector> m_demo; ///< nullptr unless the lab is being presented.
+    std::optional<Event> m_preparedStepStart; ///< The demo gets this event only when the step has been prepared.
     std::unique_ptr<PostedAlerts> m_fired; ///< by hand
     std::unique_ptr<IncidentTry> m_incidentTry; ///< nullptr unless the lab has an incident.
     std::unique_ptr<StopPoints> m_stops;
     std::unique_ptr<OutsideAccess> m_outside;
-    std::unique_ptr<DecidingMoments> m_moments;
+    std::unique_ptr<StepOutcomes> m_outcomes;
     std::unique_ptr<http::Client> m_client;
     std::map<std::uint64_t, Call> m_calls;
     std::uint64_t m_nextCall = 1;

@@ -274,7 +274,7 @@ Snapshot SessionView::snapshot()
         if (link.layer != LinkLayer::Scrape && (link.layer != LinkLayer::Gossip || tracesGossip))
             link.delivery = m_model.isArriving(link, out.now) ? LinkDelivery::Arriving : LinkDelivery::None;
     addGuests(out);
-    const bool isOpenChallenge = m_exercise.isChallenge() && m_events.of(kind::labFinished).empty();
+    const bool isOpenChallenge = m_exercise.goal() && m_events.of(kind::labFinished).empty();
     for (auto& link : out.links) {
         if (isOpenChallenge) // the mistakes in its files are for the student to find
             link.wrongPort = 0;

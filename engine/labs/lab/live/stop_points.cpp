@@ -101,7 +101,7 @@ bool StopPoints::shouldPauseAt(const Event& event)
     std::string text;
     PredicatePtr when;
     bool byLab = false;
-    const auto* step = choosesPauses() ? m_runner.step() : nullptr;
+    const auto* step = choosesPauses() && !m_runner.isPreparing() ? m_runner.step() : nullptr;
     for (std::size_t i = 0; step && i < step->pauses.size() && !byLab; ++i) {
         const auto& pause = step->pauses[i];
         if (!triggersLabPause(*step, i, event))

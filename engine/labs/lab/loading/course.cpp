@@ -86,6 +86,7 @@ CourseTrack readTrack(const yaml::Node& node, const std::set<std::string>& inCha
     fields.text("title", track.title);
     fields.text("about", track.description);
     fields.text("ending", track.ending);
+    fields.boolean("main", track.isMainPath);
     fields.integer("discussion", track.discussionMinutes, 0, breakMinutesMax);
     fields.integer("opening", track.openingMinutes, 0, breakMinutesMax);
     fields.integer("closing", track.closingMinutes, 0, breakMinutesMax);
@@ -164,7 +165,8 @@ std::map<std::string, CourseEntry> makeCourseEntries(
         for (const auto& exercise : chapter.exercises) {
             auto& entry = entries[exercise.folder];
             entry.isChallenge = chapter.endsWithChallenge && &exercise == &chapter.exercises.back();
-            entry.number = entry.isChallenge ? ++challenges : ++exercises;
+            if (folderName(exercise) != plan.prologue)
+                entry.number = entry.isChallenge ? ++challenges : ++exercises;
             const auto english = plan.symptoms.find(folderName(exercise));
             if (english == plan.symptoms.end())
                 continue;
@@ -200,6 +202,8 @@ Result<CoursePlan> loadCoursePlan(const Disk& disk, const std::string& labsFolde
     std::set<std::string> seenFolders;
     for (const auto& node : readRequiredList(fields, "chapters", chaptersMax, reading))
         plan.chapters.push_back(readChapter(node, seenFolders, reading));
+    if (fields.string("prologue", plan.prologue) && !seenFolders.contains(plan.prologue))
+        reading.complain(*fields.optional("prologue"), "no chapter has the lab “" + plan.prologue + "”");
     if (fields.optional("ways") != nullptr) {
         for (const auto& node : readRequiredList(fields, "ways", tracksMax, reading)) {
             auto track = readTrack(node, seenFolders, reading);

@@ -35,6 +35,7 @@ struct CourseTrack {
     int discussionMinutes = 0; ///< The time after each lab, in which a talk shows its demo.
     int openingMinutes = 0, closingMinutes = 0; ///< The time for a talk's first and last pages.
     std::vector<std::vector<Item>> days;
+    bool isMainPath = false; ///< The start page shows this track first.
 };
 
 /// The parsed content of course.yaml.
@@ -43,6 +44,7 @@ struct CoursePlan {
     std::vector<CourseTrack> tracks;
     /// The symptoms that each lab explains, by folder name: one translatable text of phrases between semicolons.
     std::map<std::string, std::string> symptoms = {};
+    std::string prologue = {}; ///< The folder of the lab that has the number 0. May be empty.
 };
 
 /// Parses `labsFolder`/course.yaml strictly. Returns an empty plan if the file does not exist.
@@ -59,7 +61,7 @@ struct CourseChapter {
 
 /// What the course adds to a lab's own summary.
 struct CourseEntry {
-    int number = 0; ///< From 1. Exercises and challenges are numbered separately.
+    int number = 0; ///< From 1, or 0 for the prologue. Exercises and challenges are numbered separately.
     bool isChallenge = false;
     std::vector<std::string> symptoms = {}; ///< In the current language, followed by those in English.
 

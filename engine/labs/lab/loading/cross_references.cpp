@@ -6,6 +6,7 @@
 #include "exercise/question.h"
 #include "exercise/scripted_trial.h"
 #include "lab/action_wording.h"
+#include "lab/loading/lab_parts.h"
 #include "lab/loading/loading.h"
 #include "lab/loading/theory.h"
 #include "lab/loading/trial_clones.h"
@@ -235,8 +236,8 @@ void fork(const Fork& fork, const yaml::Node& where, const Exercise& exercise, R
 /// that does not exist.
 void challenge(const Challenge& rules, const yaml::Node& where, const Exercise& exercise, Reading& reading)
 {
-    if (exercise.steps.size() > 1)
-        reading.complain(where, "a step of the kind “challenge” must be the only step of its lab");
+    if (&rules != (exercise.goal() != nullptr ? &*exercise.goal()->challenge : nullptr))
+        reading.complain(where, "a step of the kind “challenge” must be the last step of its lab");
     for (const auto& name : rules.spared) {
         if (!exercise.node(name))
             reading.complain(*where.find("moves"), "“spare” names “" + name + "”, which is not a node of this lab");
@@ -267,7 +268,7 @@ void namesInSteps(const yaml::Node& list, const Exercise& exercise, Reading& rea
     };
     const bool isSumKnown = reading.complaints.empty() || std::ranges::none_of(exercise.steps, lacksPoints);
     std::set<std::string> stepIds, checkIds;
-    int points = 0;
+    std::map<LabPart, int> points{{LabPart::Long, 0}, {LabPart::Short, 0}};
     for (std::size_t i = 0; i < exercise.steps.size(); ++i) {
         const auto& step = exercise.steps[i];
         const auto& where = list.items[i];
@@ -277,11 +278,9 @@ void namesInSteps(const yaml::Node& list, const Exercise& exercise, Reading& rea
             reference(step.anchor->node, where, exercise, reading);
         if (step.roundAnchor && !step.roundAnchor->node.empty())
             reference(step.roundAnchor->node, where, exercise, reading);
-        if (step.moment.on && !step.moment.on->node.empty())
-            reference(step.moment.on->node, *where.find("moment"), exercise, reading);
         for (const auto& node : step.browser.nodes)
             reference(node, *where.find("browser"), exercise, reading);
-        for (const auto& node : step.moment.highlight)
+        for (const auto& node : step.highlightedNodes)
             reference(node, *where.find("moment"), exercise, reading);
         for (std::size_t k = 0; k < step.pauses.size(); ++k) {
             const auto& place = where.find("pauses")->items[k];
@@ -294,7 +293,8 @@ void namesInSteps(const yaml::Node& list, const Exercise& exercise, Reading& rea
             const auto& place = byId(*where.find("checks"), check.id);
             if (!checkIds.insert(check.id).second)
                 reading.complain(place, "two checks are called “" + check.id + "”");
-            points += check.points;
+            for (auto& [part, sum] : points)
+                sum += isInPart(step, part, exercise) ? check.points : 0;
             if (const auto* drill = check.predicate ? check.predicate->requiredDrill() : nullptr)
                 validateScriptedTrials(*drill, place, exercise, reading);
             predicate(check.predicate, place, exercise, reading);
@@ -303,14 +303,16 @@ void namesInSteps(const yaml::Node& list, const Exercise& exercise, Reading& rea
                     predicate(entry.when, place, exercise, reading);
             }
         }
-        for (const auto* actions : {&step.solve, &step.play}) {
+        for (const auto* actions : {&step.solve, &step.play, &step.preparation}) {
             for (const auto& one : *actions)
                 action(one, where, exercise, reading);
         }
     }
-    if (points != 100 && isSumKnown)
-        reading.complain(
-            list, "the points of all checks add up to " + std::to_string(points) + "; they must add up to 100");
+    const auto wrong = std::ranges::find_if(points, [](const auto& entry) { return entry.second != 100; });
+    if (wrong != points.end() && isSumKnown)
+        reading.complain(list,
+            std::string("the points of all checks") + (wrong->first == LabPart::Short ? " of the short version" : "") +
+                " add up to " + std::to_string(wrong->second) + "; they must add up to 100");
 }
 
 void steps(const yaml::Node& list, const Exercise& exercise, Reading& reading)
@@ -320,7 +322,7 @@ void steps(const yaml::Node& list, const Exercise& exercise, Reading& reading)
     for (std::size_t i = 0; i < exercise.steps.size(); ++i) {
         const auto& step = exercise.steps[i];
         const auto& where = list.items[i];
-        isChanged = isChanged || changeTheory(step.solve);
+        isChanged = isChanged || changeTheory(step.solve) || changeTheory(step.preparation);
         for (const auto& check : step.checks) {
             const auto& place = byId(*where.find("checks"), check.id);
             if (!isChanged)

@@ -51,16 +51,28 @@ StepAdditions readStepAdditions(const yaml::Node& node, const Exercise& exercise
     return out;
 }
 
+/// Returns true if `step` names its evidence, or sends the student to the pane that shows it.
+bool refersToPane(const Step& step)
+{
+    const auto opensPane = [](const TextAction& action) { return action.verb == "events" || action.verb == "samples"; };
+    return step.evidence || std::ranges::any_of(findTextActions(step.text), opensPane);
+}
+
 } // namespace
 
 void readReveal(MapReader& fields, Exercise& out, Reading& reading)
 {
-    const auto* value = fields.optional("reveal");
-    if (value == nullptr)
+    using enum WindowPart;
+    if (fields.node().find("incidents") != nullptr)
         return;
-    MapReader byStepId(*value, "“reveal”", reading);
+    const auto* value = fields.optional("reveal");
+    yaml::Node noEntries;
+    noEntries.kind = yaml::Node::Kind::Map;
+    MapReader byStepId(value != nullptr ? *value : noEntries, "“reveal”", reading);
     std::vector<StepAdditions> additions;
     CalmStage stage;
+    if (value == nullptr)
+        stage.parts = {Tabs, Faults, Positions, Time, Commands};
     for (const auto& step : out.steps) {
         const auto* entry = byStepId.optional(step.id);
         additions.push_back(entry != nullptr ? readStepAdditions(*entry, out, reading) : StepAdditions());
@@ -71,8 +83,11 @@ void readReveal(MapReader& fields, Exercise& out, Reading& reading)
         stage.parts.merge(additions[i].parts);
         for (const auto& node : additions[i].nodes)
             stage.hiddenNodes.erase(node);
-        out.steps[i].stage.calm = stage;
-        out.steps[i].stage.button = findCardButton(out.steps[i].text);
+        auto& step = out.steps[i];
+        step.stage.calm = stage;
+        if (refersToPane(step))
+            step.stage.calm->parts.insert(Story);
+        step.stage.button = findCardButton(step.text);
     }
 }
 

@@ -236,6 +236,10 @@ void step(const yaml::Node& node, Step& out, Reading& reading)
     readStepDemo(fields, out, reading);
     if (const auto* anchor = fields.optional("anchor"))
         eventPattern(*anchor, out.anchor.emplace(), reading);
+    if (std::string part; fields.choice("only", part, {"long", "short", "goal"}))
+        out.onlyIn = labPartNamed(part);
+    if (const auto* list = fields.optional("prepare"))
+        actions(*list, out.preparation, reading);
     const auto* several = fields.optional("rounds");
     if (const auto* solve = several ? fields.optional("solve") : fields.required("solve")) {
         actions(*solve, out.solve, reading);
@@ -263,11 +267,9 @@ void step(const yaml::Node& node, Step& out, Reading& reading)
     }
     if (const auto* node = fields.optional("moment")) {
         MapReader moment(*node, "a moment", reading);
-        if (const auto* on = moment.optional("on"))
-            eventPattern(*on, out.moment.on.emplace(), reading);
-        if (moment.duration("after", out.moment.after))
-            moment.required("on");
-        moment.strings("highlight", out.moment.highlight);
+        moment.optional("on"); // Files of release 1.6 may have these two keys. They have no effect.
+        moment.optional("after");
+        moment.strings("highlight", out.highlightedNodes);
         moment.finish();
     }
     if (const auto* list = fields.optional("pauses"))

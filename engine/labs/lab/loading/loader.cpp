@@ -10,6 +10,7 @@
 #include "lab/loading/load_reveal.h"
 #include "lab/loading/loading.h"
 #include "lab/loading/summary_cache.h"
+#include "lab/loading/lab_parts.h"
 
 #include <algorithm>
 #include <set>
@@ -130,11 +131,37 @@ void variables(MapReader& fields, Exercise& out, Reading& reading)
     }
 }
 
+void readCard(const yaml::Node& node, Exercise& out, Reading& reading)
+{
+    MapReader fields(node, "the card", reading);
+    fields.required("say");
+    fields.text("say", out.card.sentence);
+    fields.text("about", out.card.description);
+    const auto* runs = fields.required("runs");
+    fields.finish();
+    if (runs == nullptr)
+        return;
+    if (runs->items.empty() || runs->items.size() > CardSpec::runsMax)
+        reading.complain(*runs, "“runs” must be a list of 1 to 3 entries {step, title}");
+    for (const auto& item : runs->items) {
+        MapReader entry(item, "a run of the card", reading);
+        auto& run = out.card.runs.emplace_back();
+        entry.required("title");
+        entry.text("title", run.title);
+        entry.required("step");
+        if (entry.string("step", run.step) && !std::ranges::contains(out.steps, run.step, &Step::id))
+            reading.complain(item, "there is no step “" + run.step + "”");
+        entry.finish();
+    }
+}
+
 void ending(MapReader& fields, Exercise& out, Reading& reading)
 {
     if (const auto* finish = fields.optional("finish")) {
         MapReader inner(*finish, "“finish”", reading);
         inner.text("text", out.finishText);
+        if (const auto* card = inner.optional("card"))
+            readCard(*card, out, reading);
         if (const auto* list = inner.optional("forks"))
             loading::forks(*list, out, reading);
         inner.finish();
@@ -263,7 +290,7 @@ NodeKind kindToCount(const NodeSpec& node, const Exercise& exercise)
 } // namespace loader_detail
 
 Result<Exercise> loadExercise(
-    const Disk& disk, const std::string& folder, const std::string& timing, std::uint64_t incidentNumber)
+    const Disk& disk, const std::string& folder, const std::string& timing, std::uint64_t incidentNumber, LabPart part)
 {
     Exercise out;
     out.folder = folder;
@@ -272,7 +299,9 @@ Result<Exercise> loadExercise(
     auto text = files.readExercise();
     HALAB_TRY(text);
     out.text = std::move(*text);
-    auto root = yaml::load(out.text, out.file);
+    const bool isReview = part == LabPart::Review;
+    const auto reviewSeed = std::max<std::uint64_t>(1, incidentNumber);
+    auto root = yaml::load(isReview ? loading::renameServers(out.text, reviewSeed) : out.text, out.file);
     if (!root)
         return std::unexpected(root.error());
     Reading reading(out.file);
@@ -287,6 +316,10 @@ Result<Exercise> loadExercise(
     }
     loader_detail::body(*root, fields, files, out, reading);
     fields.finish();
+    if (isReview) {
+        out.seed = reviewSeed;
+        loading::renameServersInFiles(out);
+    }
     out.eventKinds = std::move(reading.eventKinds);
     for (std::size_t i = 0; i < out.steps.size() && reading.complaints.empty(); ++i) {
         if (auto& slider = out.steps[i].slider)
@@ -305,6 +338,7 @@ Result<Exercise> loadExercise(
         loader_detail::keepDefault("data.snapshots-only", "false", out);
     }
     out.material = files.filesRead();
+    HALAB_TRY(loading::selectPart(part, out));
     return out;
 }
 
@@ -330,6 +364,13 @@ void translate(const Disk& disk, const std::string& language, Exercise& exercise
         exercise.translation = std::move(*translation);
     else
         exercise.translationFault = translation.error().toString();
+    if (exercise.part != LabPart::Review || !exercise.translation)
+        return;
+    auto renamed = std::make_shared<LabTranslation>(*exercise.translation);
+    for (const auto* pair : exercise.translation->pairs())
+        renamed->add({.source = loading::renameServers(pair->source, exercise.seed),
+            .text = loading::renameServers(pair->text, exercise.seed)});
+    exercise.translation = std::move(renamed);
 }
 
 Result<std::vector<NodeSpec>> loadNodes(const Disk& disk, const std::string& folder)

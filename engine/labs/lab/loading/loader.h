@@ -14,9 +14,10 @@ namespace halab::lab {
 
 /// `folder` holds lab.yaml. `timing` empty: the file's first. The error is the first complaint,
 /// its message followed by the others, a line each.
-/// `incidentNumber` matters only to a lab with `incidents`; 0 selects its own seed.
-Result<Exercise> loadExercise(
-    const Disk& disk, const std::string& folder, const std::string& timing = {}, std::uint64_t incidentNumber = 0);
+/// `incidentNumber` matters only to a lab with `incidents`; 0 selects its own seed. It also selects the names of
+/// LabPart::Review.
+Result<Exercise> loadExercise(const Disk& disk, const std::string& folder, const std::string& timing = {},
+    std::uint64_t incidentNumber = 0, LabPart part = LabPart::Long);
 /// Loads a lab with `incidents` once for each cause, and any other lab once.
 std::vector<Result<Exercise>> loadEachCause(
     const Disk& disk, const std::string& folder, const std::string& timing = {});

@@ -36,7 +36,7 @@ Status applySliderValue(const Slider& slider, const std::string& value, std::vec
 
 Result<Exercise> loadVariation(const Disk& disk, const Variation& variation)
 {
-    auto out = loadExercise(disk, variation.labFolder, variation.timing, variation.seed);
+    auto out = loadExercise(disk, variation.labFolder, variation.timing, variation.seed, variation.part);
     HALAB_TRY(out);
     auto& steps = out->steps;
     const auto index = variation.index;

@@ -18,6 +18,7 @@ struct Variation {
     /// For a what-if run chosen with a slider, the index of the slider's value. std::nullopt for a run that plays one
     /// of Exercise::forks.
     std::optional<std::size_t> sliderValueIndex = {};
+    LabPart part = LabPart::Long;
 };
 
 /// Loads the exercise, modified for a what-if run. Replaces one step's solution with the alternative actions (the fork)

@@ -15,14 +15,10 @@ Autopilot::Autopilot(
     : m_exercise(session.exercise())
     , m_runner(runner)
     , m_setupSolver(session, runner, clock, resolve, Actor::Setup)
-    // Chooses the actor for a step's button. If the exercise has a setup, the button acts as Actor::Setup, to avoid
-    // revealing what the student must find out. In a challenge it acts as Actor::Lab, so that its actions do not count
-    // as moves.
-    , m_playSolver(session, runner, clock, resolve,
-          m_exercise.isChallenge()       ? Actor::Lab
-              : m_exercise.setup.empty() ? Actor::Solve
-                                         : Actor::Setup)
+    // In a lab with a setup, a button must not reveal what the student has to find out.
+    , m_playSolver(session, runner, clock, resolve, m_exercise.setup.empty() ? Actor::Solve : Actor::Setup)
     , m_solver(session, runner, clock, resolve, Actor::Solve)
+    , m_preparationSolver(session, runner, clock, resolve, Actor::Lab)
     , m_drillSolver(session, runner, clock, resolve, Actor::Lab)
     , m_setup(m_exercise, m_setupSolver)
     , m_resumer(resume, m_exercise, runner, m_solver)
@@ -33,6 +29,8 @@ LabMode Autopilot::mode() const
 {
     if (m_resumer.isBusy())
         return LabMode::Resuming;
+    if (m_runner.isPreparing())
+        return LabMode::Preparing;
     return m_runner.isSolving() ? LabMode::Solving : LabMode::Student;
 }
 
@@ -40,15 +38,30 @@ void Autopilot::tick()
 {
     m_solver.tick();
     m_playSolver.tick();
+    m_preparationSolver.tick();
     if (m_runner.isTryOver())
         m_playSolver.stopWaiting();
     if (!m_solver.isBusy()) {
         m_runner.endSolving();
+        m_resumer.tick(); // ends a replayed step, so that the next one can be prepared
+        updatePreparation();
+    }
+    if (!m_solver.isBusy() && !m_runner.isPreparing())
         if (const auto next = std::exchange(m_queuedStep, -1); next >= 0 && next == m_runner.currentStep())
             beginSolving();
-    }
-    m_resumer.tick();
     updateDrills();
+}
+
+/// Starts the preparation of the current step, or reports its end. A preparation that fails ends, too, and the step's
+/// checks then say what is missing.
+void Autopilot::updatePreparation()
+{
+    if (!m_runner.isPreparing() || m_playSolver.isBusy() || m_resumer.isReplayingStep())
+        return;
+    if (std::exchange(m_preparedStep, m_runner.currentStep()) != m_runner.currentStep())
+        m_preparationSolver.begin(m_runner.step()->preparation);
+    else if (!m_preparationSolver.isBusy())
+        m_runner.endPreparation();
 }
 
 /// Keeps the trials of a drill that has ended, and starts the drill that a check is waiting for.
@@ -120,8 +133,8 @@ Status Autopilot::solveStep()
             m_runner.isFinished() ? "the exercise is finished" : "the exercise is not ready yet");
     if (m_resumer.isBusy() || (m_solver.isBusy() && m_lastStartedStep == m_runner.currentStep()))
         return fail(ErrorKind::InvalidInput, "the step is already being solved");
-    if (m_solver.isBusy())
-        m_queuedStep = m_runner.currentStep(); // the solver is still finishing the previous step
+    if (m_solver.isBusy() || m_runner.isPreparing())
+        m_queuedStep = m_runner.currentStep(); // a busy solver is still finishing the previous step
     else
         beginSolving();
     return {};
@@ -140,7 +153,7 @@ Status Autopilot::play()
     const auto* step = m_runner.step();
     if (!step || step->play.empty())
         return fail(ErrorKind::InvalidInput, "this step has nothing to play");
-    if (m_playSolver.isBusy() && !m_runner.isTryOver())
+    if (m_runner.isPreparing() || (m_playSolver.isBusy() && !m_runner.isTryOver()))
         return fail(ErrorKind::InvalidInput, I18n::tr("This is still running. Wait until it has ended."));
     std::vector<Action> actions; // first those that end the outage of an earlier try
     std::ranges::copy_if(m_playSolver.pendingActions(), std::back_inserter(actions), [](const Action& action) {
@@ -149,6 +162,8 @@ Status Autopilot::play()
     });
     actions.insert(actions.end(), step->play.begin(), step->play.end());
     m_playedStep = step;
+    if (step->challenge)
+        m_playSolver.setActor(Actor::Lab); // its actions are not moves
     m_runner.beginPlay();
     m_playSolver.begin(actions);
     return {};

@@ -26,8 +26,8 @@ public:
     Autopilot(const Autopilot&) = delete;
     Autopilot& operator=(const Autopilot&) = delete;
 
-    /// Returns who is driving the lab: LabMode::Student, Solving or Resuming. The other modes involve a second run,
-    /// which LessonController manages.
+    /// Returns who is driving the lab: LabMode::Student, Solving, Preparing or Resuming. The other modes involve a
+    /// second run, which LessonController manages.
     LabMode mode() const;
     /// Advances any automatic activity, such as solving a step or resuming a saved run. Call it after each evaluation
     /// of the exercise's checks.
@@ -57,6 +57,7 @@ public:
 
 private:
     void beginSolving();
+    void updatePreparation();
     void updateDrills();
 
     const Exercise& m_exercise;
@@ -64,6 +65,7 @@ private:
     /// The executors of scripted actions. m_setupSolver runs the lab's setup, m_playSolver runs a step's `play`
     /// actions, and m_solver runs a step's solution. They are separate so that one can act while another waits.
     Solver m_setupSolver, m_playSolver, m_solver;
+    Solver m_preparationSolver;
     Solver m_drillSolver; ///< Runs the drills that checks need.
     std::map<int, std::shared_ptr<const DrillTrials>> m_trialsByStep;
     std::function<DrillWish(DrillWish)> m_adaptDrill;
@@ -73,7 +75,8 @@ private:
     ExerciseSetup m_setup;
     Resumer m_resumer;
     int m_lastStartedStep = -1; ///< Index of the step that m_solver started last, or -1.
-    int m_queuedStep = -1; ///< Index of the step to solve once m_solver is idle, or -1.
+    int m_queuedStep = -1; ///< Index of the step to solve once it is prepared and m_solver is idle, or -1.
+    int m_preparedStep = -1; ///< Index of the step whose preparation has begun last, or -1.
 };
 
 } // namespace halab::lab

@@ -15,7 +15,8 @@ InputRepeater::InputRepeater(journal::JournaledSession& run, std::vector<journal
 
 void InputRepeater::poll()
 {
-    if (m_next > 0 || m_inputs.empty() || !m_run.runner().isReady() || m_run.isResuming())
+    if (m_next > 0 || m_inputs.empty() || !m_run.runner().isReady() || m_run.isResuming() ||
+        m_run.runner().isPreparing())
         return;
     repeatDueInputs();
 }

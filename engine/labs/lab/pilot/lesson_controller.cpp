@@ -24,6 +24,8 @@ LabMode LessonController::mode() const
         return *m_modeOverride;
     if (m_run && m_run->isResuming())
         return LabMode::Resuming;
+    if (m_run && m_run->runner().isPreparing())
+        return LabMode::Preparing;
     return m_solutionSupervisor.isBusy() ? LabMode::Solving : LabMode::Student;
 }
 

@@ -55,7 +55,7 @@ void Resumer::tick()
         return finish();
     const auto& saved = m_steps[m_nextStep];
     if (!m_isStepStarted)
-        return replayStep(saved);
+        return m_runner.isPreparing() ? void() : replayStep(saved);
     if (!m_solver.error().empty()) { // stop resuming; the student redoes this step
         m_steps.resize(m_nextStep);
         m_hints.clear();

@@ -23,6 +23,7 @@ public:
     bool isBusy() const { return remainingSteps() > 0; }
     /// Returns true once the student is back at the saved step and its hints are shown again.
     bool isFinished() const { return m_isFinished; }
+    bool isReplayingStep() const { return m_isStepStarted && !m_isFinished; }
     const std::string& note() const { return m_note; } ///< See GuideView::resumeNote.
 
 private:

@@ -90,7 +90,7 @@ private:
     {
         const auto* received = evidence.events().first(kind::alertReceived, scope.since,
             [&](const Event& e) { return e.node == node && field::fingerprint(e) == fingerprint; });
-        return received ? PredicateResult::since(*received) : PredicateResult::yes(evidence.now());
+        return received ? PredicateResult::yes(received->at) : PredicateResult::yes(evidence.now());
     }
 
     std::map<std::string, std::string> m_match;

@@ -1,6 +1,5 @@
 // The predicate `am.cluster: {at, members, position, status}`: checks an Alertmanager's view of its cluster.
 
-#include "host/vocabulary.h"
 #include "lab/predicates/api_responses.h"
 #include "lab/predicates/per_node_predicate.h"
 #include "lab/predicates/table.h"
@@ -12,8 +11,7 @@ namespace {
 class AmClusterPredicate final : public PerNodePredicate {
 public:
     AmClusterPredicate(const yaml::Node& node, Reading& reading)
-        : PerNodePredicate({NodeKind::Alertmanager},
-              {kind::memberJoined, kind::memberLeft, kind::memberFailed, kind::clusterSettled})
+        : PerNodePredicate({NodeKind::Alertmanager})
     {
         MapReader fields(node, "an “am.cluster” predicate", reading);
         readNodes(fields);

@@ -56,14 +56,13 @@ PredicateResult silenceStateSince(
         if (event && (!cause || (expired ? event->at > cause->at : event->at < cause->at)))
             cause = event;
     }
-    return cause ? PredicateResult::since(*cause) : PredicateResult::yes(evidence.now());
+    return cause ? PredicateResult::yes(cause->at) : PredicateResult::yes(evidence.now());
 }
 
 class AmSilencePredicate final : public PerNodePredicate {
 public:
     AmSilencePredicate(const yaml::Node& node, Reading& reading)
-        : PerNodePredicate({NodeKind::Alertmanager},
-              {kind::silenceCreated, kind::silenceUpdated, kind::silenceExpired, kind::silenceMerged})
+        : PerNodePredicate({NodeKind::Alertmanager})
     {
         MapReader fields(node, "an “am.silence” predicate", reading);
         readNodes(fields);

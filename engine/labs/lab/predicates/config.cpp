@@ -104,8 +104,7 @@ bool addressReaches(const std::string& address, const Url& destination, const Ev
 class ConfigPredicate final : public PerNodePredicate {
 public:
     ConfigPredicate(const yaml::Node& node, Reading& reading)
-        : PerNodePredicate(allNodeKinds(),
-              {kind::configChanged, kind::flagsChanged, kind::configReloaded, kind::nodeStarted, kind::nodeReady})
+        : PerNodePredicate(allNodeKinds())
     {
         MapReader fields(node, "a “config” predicate", reading);
         readNodes(fields);

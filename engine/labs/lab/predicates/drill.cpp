@@ -124,7 +124,7 @@ public:
             return out;
         if (const auto* ended = latestEvent(kind::drillEnded, started->id))
             return ended->field("findings") ? PredicateResult::never(ended->fieldText("findings"))
-                                            : PredicateResult::since(*ended);
+                                            : PredicateResult::yes(ended->at);
         out.message = I18n::tr("The drill is trying the failures on a copy of your cluster.");
         if (const auto* progress = latestEvent(kind::drillProgress, started->id))
             out.progress = progress->fieldNumber("done") / std::max(1.0, progress->fieldNumber("all"));

@@ -37,9 +37,7 @@ public:
         const bool isCurrent = event != nullptr && (superseding.empty() || superseding.back().id < event->id);
         if (!isCurrent || !fits(*event, m_expectedPattern, evidence))
             return PredicateResult::no();
-        auto out = PredicateResult::yes(evidence.now());
-        out.event = event;
-        return out;
+        return PredicateResult::yes(evidence.now());
     }
 
 private:

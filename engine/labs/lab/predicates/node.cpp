@@ -1,7 +1,6 @@
 // The predicate `node: {name, state}`: checks the current state of a node.
 
 #include "cluster/nodes/kinds.h"
-#include "host/vocabulary.h"
 #include "lab/evidence/node_availability.h"
 #include "lab/predicates/api_responses.h"
 #include "lab/predicates/per_node_predicate.h"
@@ -14,9 +13,7 @@ namespace {
 class NodeStatePredicate final : public PerNodePredicate {
 public:
     NodeStatePredicate(const yaml::Node& node, Reading& reading)
-        : PerNodePredicate(allNodeKinds(),
-              {kind::nodeStarted, kind::nodeReady, kind::nodeStopping, kind::nodeStopped, kind::nodeKilled,
-                  kind::nodePaused, kind::nodeResumed, kind::nodeFailed})
+        : PerNodePredicate(allNodeKinds())
     {
         MapReader fields(node, "a “node” predicate", reading);
         readNodes(fields, "name");

@@ -22,6 +22,14 @@ bool mentionsAnySubject(const Event& notification, const std::vector<std::string
         subjects, [&](const std::string& subject) { return text.find(lowerAscii(subject)) != std::string::npos; });
 }
 
+/// Returns the status of the alert about `instance` in `notification`, or that of the group if `instance` is empty. A
+/// group that still fires can report one of its alerts as resolved.
+std::string statusOfAlert(const Event& notification, const std::string& instance)
+{
+    return !instance.empty() && field::resolvedAlerts(notification).contains(instance) ? "resolved"
+                                                                                       : field::status(notification);
+}
+
 } // namespace
 
 NotificationPredicate::NotificationPredicate(const yaml::Node& node, Reading& reading)
@@ -30,6 +38,7 @@ NotificationPredicate::NotificationPredicate(const yaml::Node& node, Reading& re
     fields.required("receiver");
     fields.strings("receiver", m_receivers);
     fields.choice("status", m_status, {"firing", "resolved"});
+    fields.string("of", m_statusOf);
     fields.stringMap("match", m_match);
     fields.strings("about", m_subjects);
     fields.string("from", m_from);
@@ -69,7 +78,9 @@ bool NotificationPredicate::matches(const Event& event, const Evidence& evidence
     const auto receivers = resolveNodeNames(m_receivers, {NodeKind::Receiver}, evidence, any);
     if (std::ranges::find(receivers, event.node) == receivers.end())
         return false;
-    if (!m_status.empty() && field::status(event) != m_status)
+    if (!m_statusOf.empty() && !carriesLabel(event, "instance", m_statusOf))
+        return false;
+    if (!m_status.empty() && statusOfAlert(event, m_statusOf) != m_status)
         return false;
     if (!m_from.empty() && !isNamed(field::from(event), m_from, evidence))
         return false;

@@ -26,6 +26,7 @@ private:
     std::vector<std::string> m_subjects; ///< The notification must mention one of these, in any label and any case.
     std::map<std::string, std::string> m_match;
     std::string m_status, m_from, m_reason;
+    std::string m_statusOf; ///< If not empty, `m_status` applies to the alert of this instance instead of the group.
     int m_alertCount = -1; ///< Required number of alerts in the notification; -1 for any.
 };
 

@@ -25,7 +25,7 @@ PredicateResult OccurrencePredicate::evaluate(const EvidenceScope& scope, Eviden
     if (events.empty())
         return PredicateResult::no();
     const auto& first = *events.front();
-    auto out = PredicateResult::since(first);
+    auto out = PredicateResult::yes(first.at);
     out.templateValues["from"] = first.kind == kind::decision ? first.node : field::from(first);
     return out;
 }

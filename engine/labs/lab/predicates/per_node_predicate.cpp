@@ -8,9 +8,6 @@ namespace halab::lab {
 
 namespace {
 
-/// Returns the later of two events, either of which may be nullptr.
-const Event* laterEvent(const Event* a, const Event* b) { return !a || (b && b->id > a->id) ? b : a; }
-
 /// Combines the per-node results in `findings`. The combined result is true if exactly `wanted` of them are true, and
 /// unknown if any of them is unknown. `holder` names a node on which the predicate is true. A true result stores that
 /// name for use in message templates.
@@ -25,7 +22,6 @@ PredicateResult exactlyNOf(int wanted, const std::vector<PredicateResult>& findi
             continue;
         ++trueCount;
         out.at = std::max(out.at, result.at);
-        out.event = laterEvent(out.event, result.event);
     }
     if (trueCount != wanted || findings.empty())
         return PredicateResult::no();
@@ -65,7 +61,6 @@ PredicateResult allOf(const std::vector<PredicateResult>& findings)
         if (result.truth == Truth::Unknown)
             out.truth = Truth::Unknown;
         out.at = std::max(out.at, result.at);
-        out.event = laterEvent(out.event, result.event);
         out.templateValues.insert(result.templateValues.begin(), result.templateValues.end());
     }
     return findings.empty() ? PredicateResult::unknown() : out;
@@ -90,18 +85,6 @@ void PerNodePredicate::readNodes(MapReader& fields, std::string_view key)
 
 void PerNodePredicate::readExactNodeCount(MapReader& fields) { fields.integer("exactly", m_exactNodeCount, 0, 1000); }
 
-const Event* PerNodePredicate::findLastChange(
-    const std::string& node, const EvidenceScope& scope, const Evidence& evidence) const
-{
-    if (scope.since == 0) // only the checks of a step have a deciding moment
-        return nullptr;
-    const Event* out = nullptr;
-    for (const auto changeKind : m_changeKinds)
-        out =
-            laterEvent(out, evidence.events().last(changeKind, [&](const Event& event) { return event.node == node; }));
-    return out && out->id >= scope.since ? out : nullptr;
-}
-
 PredicateResult PerNodePredicate::evaluate(const EvidenceScope& scope, Evidence& evidence) const
 {
     bool anyIsEnough = false;
@@ -109,11 +92,8 @@ PredicateResult PerNodePredicate::evaluate(const EvidenceScope& scope, Evidence&
     std::string holder;
     for (const auto& name : resolveNodeNames(m_nodeReferences, m_kinds, evidence, anyIsEnough)) {
         findings.push_back(evaluateNode(name, scope, evidence));
-        if (findings.back().truth != Truth::True)
-            continue;
-        holder = name;
-        if (!findings.back().event)
-            findings.back().event = findLastChange(name, scope, evidence);
+        if (findings.back().truth == Truth::True)
+            holder = name;
     }
     if (m_exactNodeCount >= 0)
         return exactlyNOf(m_exactNodeCount, findings, holder);

@@ -36,10 +36,8 @@ public:
     std::vector<std::string> requiredNodes() const override { return m_nodeReferences; }
 
 protected:
-    /// `changeKinds` are the kinds of event that change the state that the predicate tests.
-    explicit PerNodePredicate(NodeKinds kinds, std::vector<std::string_view> changeKinds = {})
+    explicit PerNodePredicate(NodeKinds kinds)
         : m_kinds(std::move(kinds))
-        , m_changeKinds(std::move(changeKinds))
     {
     }
 
@@ -50,11 +48,7 @@ protected:
         const std::string& node, const EvidenceScope& scope, Evidence& evidence) const = 0;
 
 private:
-    /// Returns the latest event in `scope` that has changed the tested state of `node`, or nullptr.
-    const Event* findLastChange(const std::string& node, const EvidenceScope& scope, const Evidence& evidence) const;
-
     NodeKinds m_kinds;
-    std::vector<std::string_view> m_changeKinds;
     std::vector<std::string> m_nodeReferences;
     int m_exactNodeCount = -1; ///< Number of nodes for which the predicate must hold; -1 if `exactly` is not set.
 };

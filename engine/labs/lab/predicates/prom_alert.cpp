@@ -41,7 +41,7 @@ private:
     {
         // Check the trace first, so that "pending" also matches an alert that has started firing since.
         if (const auto* event = scope.since > 0 ? findStateEvent(node, scope, evidence) : nullptr)
-            return PredicateResult::since(*event);
+            return PredicateResult::yes(event->at);
         const auto* response = freshResponse(node, "/api/v1/alerts", scope, evidence);
         if (!response)
             return PredicateResult::unknown();

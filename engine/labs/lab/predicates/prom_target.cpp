@@ -46,7 +46,7 @@ private:
         const auto* event = evidence.events().first(eventKind, std::max<EventId>(scope.since, 1),
             [&](const Event& e) { return e.node == node && field::instance(e) == *instance; });
         if (event && scope.since > 0)
-            return PredicateResult::since(*event);
+            return PredicateResult::yes(event->at);
         const auto* response = freshResponse(node, "/api/v1/targets", scope, evidence);
         if (!response)
             return PredicateResult::unknown();

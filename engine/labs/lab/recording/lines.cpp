@@ -18,11 +18,11 @@ constexpr std::array<Word<EvidenceFact::Kind>, 6> factKindNames{{{EvidenceFact::
     {EvidenceFact::Kind::Late, "late"}, {EvidenceFact::Kind::Speed, "speed"}}};
 
 using CommandKind = RunnerCommand::Kind;
-constexpr std::array<Word<CommandKind>, 9> commandKindNames{
-    {{CommandKind::ShowHint, "hint"}, {CommandKind::Skip, "skip"}, {CommandKind::Solve, "solve"},
-        {CommandKind::Replay, "replay"}, {CommandKind::EndSolving, "solving ends"},
-        {CommandKind::RestorePoints, "give back"}, {CommandKind::RestoreHintCost, "hint cost"},
-        {CommandKind::Play, "play"}, {CommandKind::WithholdPoints, "no points"}}};
+constexpr std::array<Word<CommandKind>, 10> commandKindNames{{{CommandKind::ShowHint, "hint"},
+    {CommandKind::Skip, "skip"}, {CommandKind::Solve, "solve"}, {CommandKind::Replay, "replay"},
+    {CommandKind::EndSolving, "solving ends"}, {CommandKind::RestorePoints, "give back"},
+    {CommandKind::RestoreHintCost, "hint cost"}, {CommandKind::Play, "play"},
+    {CommandKind::WithholdPoints, "no points"}, {CommandKind::EndPreparation, "prepared"}}};
 
 template <class Value, std::size_t Size>
 std::string_view nameOfValue(Value value, const std::array<Word<Value>, Size>& names)
@@ -187,6 +187,8 @@ std::string formatHeader(const RecordedLab& lab)
     fields.text("title", lab.title);
     fields.text("runtime", lab.runtime);
     fields.text("timing", lab.timing);
+    if (lab.part != LabPart::Long)
+        fields.text("part", std::string(labPartName(lab.part)));
     fields.text("seed", std::to_string(lab.seed));
     fields.text("started", std::to_string(unixNanoseconds(lab.startedAt)));
     fields.flag("cluster", lab.isCluster);
@@ -347,6 +349,7 @@ Result<RecordedLab> readHeader(const json::Value& line)
         .reopensChecks = fields.flag("reopens_checks"),
         .restartsDeadlines = fields.flag("restarts_deadlines"),
         .countsFromLastAttempt = fields.flag("counts_from_last_attempt"),
+        .part = labPartNamed(fields.text("part")),
         .files = {}};
     const auto seed = parseExactInteger<std::uint64_t>(fields.text("seed"));
     const auto started = parseExactInteger<std::int64_t>(fields.text("started"));

@@ -39,6 +39,7 @@ RecordedLab recordedLabOf(const Exercise& exercise)
         .runtime = {},
         .timing = exercise.timing,
         .isCluster = exercise.isCluster(),
+        .part = exercise.part,
         .files = exercise.material};
     out.files["lab.yaml"] = exercise.text;
     if (exercise.translation)

@@ -117,7 +117,7 @@ Result<Exercise> exerciseOf(const RecordedLab& lab)
 {
     const auto world = makeSimulatedWorld();
     auto& host = world->addHost({.name = "recording", .publishedPorts = {}, .mountedFiles = layoutOf(lab)});
-    auto exercise = loadExercise(host.disk(), labFolder(lab), lab.timing, lab.seed);
+    auto exercise = loadExercise(host.disk(), labFolder(lab), lab.timing, lab.seed, lab.part);
     if (exercise)
         translate(host.disk(), I18n::language(), *exercise);
     return exercise;

@@ -8,6 +8,7 @@
 #include "base/result.h"
 #include "exercise/cluster_view.h"
 #include "exercise/exercise.h"
+#include "exercise/lab_part.h"
 #include "exercise/verdict.h"
 #include "host/disk.h"
 #include "lab/runner/runner_command.h"
@@ -39,6 +40,7 @@ struct RecordedLab {
     bool reopensChecks = true; ///< False for release 1.1 and earlier; see GradingRules.
     bool restartsDeadlines = true; ///< False for release 1.4 and earlier.
     bool countsFromLastAttempt = true; ///< False for release 1.5 and earlier.
+    LabPart part = LabPart::Long;
     Time startedAt = zeroTime;
     std::map<std::string, std::string>
         files; ///< The lab's file contents, keyed by path relative to the lab folder: "lab.yaml", "../../conf/…".

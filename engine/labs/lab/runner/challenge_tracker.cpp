@@ -92,7 +92,7 @@ int countChangedLines(const std::string& before, const std::string& after)
 
 ChallengeTracker::ChallengeTracker(const Exercise& exercise)
     : m_exercise(&exercise)
-    , m_rules(&*exercise.steps.front().challenge)
+    , m_rules(&*exercise.goal()->challenge)
 {
     m_moveRules.allowedMoves = m_rules->only;
     m_moveRules.protectedNodes = m_rules->spared;
@@ -111,9 +111,11 @@ void ChallengeTracker::onEvent(const Event& event)
         const auto from = field::from(event);
         return !from.empty() && !m_exercise->node(from);
     };
+    const bool buttonPostsAlerts =
+        std::ranges::contains(m_exercise->goal()->play, Action::Kind::AlertPost, &Action::kind);
     if (event.kind == kind::move)
         noteCommand(commandFromFaultEvent(event));
-    else if (event.kind == kind::alertReceived && isFromOutside())
+    else if (event.kind == kind::alertReceived && isFromOutside() && !buttonPostsAlerts)
         lose(I18n::tr("An alert that is sent by hand does not count in a challenge."));
     else if (event.kind == kind::notificationReceived && isFromOutside())
         lose(I18n::tr("A notification that is sent by hand does not count in a challenge."));
@@ -148,7 +150,7 @@ void ChallengeTracker::noteSilence(const Event& event)
         return action.kind == Action::Kind::SilenceCreate && !action.comment.empty() &&
             action.comment == field::comment(event) && field::createdBy(event) == "lab";
     };
-    if (event.kind == kind::silenceCreated && std::ranges::any_of(m_exercise->steps.front().play, createsThisSilence))
+    if (event.kind == kind::silenceCreated && std::ranges::any_of(m_exercise->goal()->play, createsThisSilence))
         return;
     addMove({.fault = Challenge::silence, .node = event.node, .otherNode = {}},
         formatText(I18n::tr("Silence (%1)", "a move"), {event.node}), true);

@@ -17,7 +17,7 @@ int countChangedLines(const std::string& before, const std::string& after);
 
 class ChallengeTracker {
 public:
-    /// Creates a tracker for the student's moves in `exercise`. The exercise must be a challenge and must outlive the
+    /// Creates a tracker for the student's moves in `exercise`. The exercise must have a goal and must outlive the
     /// tracker.
     explicit ChallengeTracker(const Exercise& exercise);
 

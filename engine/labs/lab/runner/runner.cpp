@@ -25,6 +25,7 @@ Runner::Runner(const Exercise& exercise, RunnerOptions options, Evidence& eviden
     for (const auto& step : exercise.steps) {
         auto& progress = m_steps.emplace_back();
         progress.step = &step;
+        progress.awaitsPreparation = !step.preparation.empty();
         progress.rounds = RoundTracker(step);
         progress.hintsShown.resize(step.hints.size(), false);
         for (const auto& check : step.checks) {
@@ -32,7 +33,7 @@ Runner::Runner(const Exercise& exercise, RunnerOptions options, Evidence& eviden
                 progress.attempt.addCheck(check);
         }
     }
-    if (exercise.isChallenge())
+    if (exercise.goal())
         m_moves.emplace(exercise);
     if (exercise.incident && exercise.steps.front().anchor &&
         std::ranges::count(exercise.steps.front().play, Action::Kind::BeginTry, &Action::kind) > 0)
@@ -52,6 +53,12 @@ const Step* Runner::step() const
     return m_current < 0 ? nullptr : m_steps[static_cast<std::size_t>(m_current)].step;
 }
 
+bool Runner::countsMoves() const
+{
+    return m_moves && !m_steps.back().awaitsPreparation &&
+        (m_exercise.isChallenge() || m_steps.back().state != StepState::Waiting);
+}
+
 bool Runner::awaitsAnchor() const
 {
     return m_current >= 0 && !m_steps[static_cast<std::size_t>(m_current)].attempt.anchor().set;
@@ -63,7 +70,7 @@ bool Runner::dependsOnTime() const
         return judge.isRunning() && judge.check().temporal.kind != Temporal::Kind::Once;
     };
     return m_current >= 0 &&
-        (!step()->pauses.empty() || std::ranges::any_of(m_steps[static_cast<std::size_t>(m_current)].attempt.judges(), runs));
+        (!step()->pauses.empty() || isPreparing() || std::ranges::any_of(m_steps[static_cast<std::size_t>(m_current)].attempt.judges(), runs));
 }
 
 void Runner::noteNarration(const Event& event)
@@ -72,12 +79,12 @@ void Runner::noteNarration(const Event& event)
     m_said = nullptr;
     if (m_ready)
         m_diary.onEvent(event, m_solved, m_isSolving);
-    if (m_moves && !m_finished)
+    if (countsMoves() && !m_finished)
         m_moves->onEvent(event);
     if (m_try && m_ready)
         m_try->onEvent(event);
     noteTrial(event);
-    if (m_ready)
+    if (m_ready && !isPreparing())
         m_said = m_narrator.onEvent(event, m_evidence, [this] { return isOffPath(); });
 }
 
@@ -103,8 +110,8 @@ void Runner::update()
         if (!m_exercise.isCluster())
             begin(0);
     }
-    if (m_moves && !m_finished)
-        m_moves->evaluate(m_steps.front().seenSince, m_evidence);
+    if (countsMoves() && !m_finished)
+        m_moves->evaluate(m_steps.back().seenSince, m_evidence);
     if (!m_ready || m_finished)
         return;
     if (m_exercise.isCluster())
@@ -245,8 +252,8 @@ void Runner::finishIfDone()
     m_finished = true;
     if (m_exercise.incident)
         m_debrief = std::make_shared<const IncidentReport>(makeIncidentReport());
-    if (m_moves && allPassed())
-        m_moves->identifyWay(m_steps.front().seenSince, m_evidence);
+    if (m_moves && stepPassed(m_steps.back()))
+        m_moves->identifyWay(m_steps.back().seenSince, m_evidence);
     const auto isEnough = [this](int points) { return points * 100 >= m_exercise.passPoints * scoreMax(); };
     m_verdict = isEnough(score()) ? ExerciseVerdict::Pass : isEnough(score() + doubtfulPoints()) ? ExerciseVerdict::Unknown : ExerciseVerdict::Fail;
     m_record(kind::labFinished, {{"verdict", std::string(verdictName(m_verdict))}, {"score", std::int64_t{score()}}});
@@ -274,6 +281,7 @@ void Runner::obey(const RunnerCommand& order)
     case K::RestoreHintCost: return payForHints(static_cast<int>(order.number));
     case K::WithholdPoints: return withholdPoints(order.number);
     case K::Play: return beginPlay();
+    case K::EndPreparation: return endPreparation();
     }
 }
 
@@ -330,6 +338,19 @@ void Runner::endSolving()
     tell({.kind = RunnerCommand::Kind::EndSolving});
     if (hasFailed()) // it costs nothing where it did not work
         m_steps[static_cast<std::size_t>(m_current)].solved = false;
+}
+
+void Runner::endPreparation()
+{
+    tell({.kind = RunnerCommand::Kind::EndPreparation});
+    if (!isPreparing())
+        return;
+    auto& progress = m_steps[static_cast<std::size_t>(m_current)];
+    progress.awaitsPreparation = false;
+    progress.seenSince = newest();
+    progress.currentSince = m_evidence.now();
+    if (!progress.step->anchor)
+        restartNow(progress, StepAttempt::RestartCause::Untouched);
 }
 
 void Runner::payForHints(int cost)

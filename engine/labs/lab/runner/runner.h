@@ -56,6 +56,7 @@ public:
     void beginPlay(); ///< somebody has pressed the current step's button: a new attempt
     void markSolved(); ///< the current step, by the Solver
     void endSolving();
+    void endPreparation(); ///< The checks of a step with a preparation begin only now.
 
     // For who comes back (pilot/resumer.h).
     void beginReplay(); ///< the current step is done once more
@@ -71,6 +72,9 @@ public:
 
     bool isReady() const { return m_ready; }
     bool isSolving() const { return m_isSolving; } ///< from markSolved() or beginReplay() to endSolving()
+    bool isPreparing() const { return m_current >= 0 && m_steps[std::size_t(m_current)].awaitsPreparation; }
+    /// Returns true once the student works on the lab's goal. In a lab with no other step, that is from the start.
+    bool countsMoves() const;
     bool isFinished() const { return m_finished; }
     ExerciseVerdict verdict() const { return m_verdict; }
     int currentStep() const { return m_current; }
@@ -88,6 +92,9 @@ public:
     /// One of them cannot be judged, because this machine was too slow.
     bool isDoubtful() const;
     const Judge* judge(const std::string& checkId) const;
+    /// Returns true if this check belongs to a step that the lab's part lacks, and its condition has not become true
+    /// during the current step.
+    bool awaitsOmittedCheck(const std::string& checkId) const;
     /// Returns the checks of the zero-based `step`.
     const std::vector<Judge>& judgesOf(std::size_t step) const { return m_steps[step].attempt.judges(); }
     /// Returns the drill that a check of the current step is waiting for, or nullptr.
@@ -104,6 +111,7 @@ private:
         StepState state = StepState::Waiting;
         bool solved = false;
         bool earnsNoPoints = false;
+        bool awaitsPreparation = false;
         StepAttempt attempt;
         EventId seenSince = 0; ///< when it became current
         Time currentSince = zeroTime;
@@ -150,7 +158,7 @@ private:
     bool updateJudge(Progress& progress, Judge& judge, bool mayFail);
     /// The student has not begun with what the step asks for.
     bool isUntouched(const Progress& progress) const;
-    bool isLost() const { return m_moves && !m_moves->lossReason().empty(); } ///< a challenge
+    bool isLost(const Progress& progress) const { return progress.step->challenge && !m_moves->lossReason().empty(); } ///< a challenge
     bool wantsRetry(const Progress& progress) const;
     /// It would pass because nothing more came, but a guard of its step has failed.
     static bool provesNothing(const Progress& progress, const Judge& judge);

@@ -82,7 +82,7 @@ void Runner::applyStudentAction()
     }
     const bool isTestOver =
         attempt.isLost() && std::ranges::count(attempt.judges(), ExerciseVerdict::Unknown, &Judge::verdict) == 0;
-    if (isEdited && isTestOver && m_moves && progress.step->anchor && !progress.step->play.empty())
+    if (isEdited && isTestOver && progress.step->challenge && progress.step->anchor && !progress.step->play.empty())
         return attempt.restart(StepAttempt::RestartCause::Edited, edit);
     for (auto& judge : attempt.judges()) {
         if (isEdited && judge.check().predicate->requiredDrill())
@@ -92,7 +92,7 @@ void Runner::applyStudentAction()
         // The countdown of a step's button belongs to its experiment, which has to be repeated.
         const bool isExperiment =
             !progress.step->play.empty() && judge.check().temporal.to < Temporal::studentWindowMin;
-        if (!m_moves && !isExperiment)
+        if (!progress.step->challenge && !isExperiment)
             judge.restartDeadline(m_evidence);
     }
     if (attempt.isLost() && outcomeOf(attempt.judges()) == StepAttempt::Outcome::Open)
@@ -105,6 +105,10 @@ void Runner::updateAnchors()
     for (std::size_t i = 0; i < m_steps.size(); ++i) {
         const auto& pattern = m_steps[i].step->anchor;
         const auto& attempt = m_steps[i].attempt;
+        if (m_steps[i].awaitsPreparation || (m_steps[i].step->challenge && !countsMoves()))
+            return;
+        if (!m_steps[i].step->preparation.empty() || m_steps[i].step->challenge) // nobody can act ahead of these steps
+            earliest = std::max(earliest, m_steps[i].seenSince);
         if (!pattern) // its clock starts when the guide reaches the step
             continue;
         const auto from = attempt.anchorSearchStart(i == 0 && acceptsEarlyAction(m_exercise) ? 1 : earliest);
@@ -169,7 +173,8 @@ void Runner::forgetStopTakenBack(std::size_t index)
     const auto& attempt = progress.attempt;
     const auto& kind = progress.step->anchor->kind;
     const bool isStop = kind == kind::nodeStopping || kind == kind::nodeStopped || kind == kind::nodeKilled;
-    if (!isStop || m_moves || progress.state == StepState::Skipped || attempt.phase() != StepAttempt::Phase::Running)
+    if (!isStop || progress.step->challenge || progress.state == StepState::Skipped ||
+        attempt.phase() != StepAttempt::Phase::Running)
         return;
     const auto* start = m_evidence.events().first(kind::nodeStarted, attempt.anchor().event,
         [&](const Event& event) { return event.node == attempt.anchorNode() && field::actor(event) != "kubernetes"; });
@@ -189,8 +194,9 @@ void Runner::followRepeatedAnchor(std::size_t index)
     const auto hasOpenDeadline = [](const Judge& judge) {
         return judge.isRunning() && judge.check().temporal.kind != Temporal::Kind::Once;
     };
-    if (m_exercise.gradingRules != GradingRules::Current || m_moves || progress.step->kind.isOpenEnded ||
-        progress.state == StepState::Skipped || progress.attempt.phase() != StepAttempt::Phase::Running ||
+    if (m_exercise.gradingRules != GradingRules::Current || progress.step->challenge ||
+        progress.step->kind.isOpenEnded || progress.state == StepState::Skipped ||
+        progress.attempt.phase() != StepAttempt::Phase::Running ||
         std::ranges::none_of(progress.attempt.judges(), hasOpenDeadline))
         return;
     if (const auto* event = findRepeatedAnchor(*progress.step, progress.attempt.anchor().event, m_evidence))
@@ -207,6 +213,8 @@ bool Runner::mayFail(const Progress& progress) const
 void Runner::updateAttempt(Progress& progress)
 {
     auto& attempt = progress.attempt;
+    if (progress.awaitsPreparation)
+        return;
     // Checks that passed in an earlier trial did so with a different configuration.
     if (progress.state == StepState::Current && progress.rounds.update(progress.seenSince, m_evidence))
         attempt.restart(StepAttempt::RestartCause::NewTrial);
@@ -227,8 +235,8 @@ bool Runner::updateJudge(Progress& progress, Judge& judge, bool mayFail)
     auto anchor = check.round.empty() ? progress.attempt.anchor() : progress.rounds.anchor(check.round);
     if (check.predicate->requiredDrill())
         anchor = drillAnchor(progress, judge);
-    const bool showsLoss = isLost() && &judge == &progress.attempt.judges().front();
-    if (provesNothing(progress, judge) || (isLost() && !showsLoss)) {
+    const bool showsLoss = isLost(progress) && &judge == &progress.attempt.judges().front();
+    if (provesNothing(progress, judge) || (isLost(progress) && !showsLoss)) {
         judge.reset();
         anchor = {};
     }
@@ -240,7 +248,7 @@ bool Runner::updateJudge(Progress& progress, Judge& judge, bool mayFail)
         judge.refuse(m_moves->lossReason());
     else if (!ownFaults.empty())
         judge.refuse(ownFaults.front().text);
-    else if (!isLost())
+    else if (!isLost(progress))
         judge.update(anchor, progress.seenSince != 0 ? progress.seenSince : newest() + 1, m_evidence);
     const bool isInTime = mayFail || judge.verdict() != ExerciseVerdict::Fail;
     if (!isInTime)

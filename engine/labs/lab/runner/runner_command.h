@@ -22,6 +22,7 @@ struct RunnerCommand {
         RestoreHintCost, ///< Restores the cost of the hints taken in a saved run. `number` is that cost in points.
         Play, ///< The current step's scripted `play` actions start. The step's button triggers them.
         WithholdPoints, ///< The step with the index `number` earns no points.
+        EndPreparation, ///< The lab has finished the preparation of the current step.
     };
 
     Kind kind = Kind::ShowHint;

@@ -53,6 +53,16 @@ const Judge* Runner::judge(const std::string& checkId) const
     return nullptr;
 }
 
+bool Runner::awaitsOmittedCheck(const std::string& checkId) const
+{
+    const auto check = std::ranges::find(m_exercise.omittedChecks, checkId, &Check::id);
+    if (check == m_exercise.omittedChecks.end() || m_current < 0)
+        return false;
+    const auto& progress = m_steps[static_cast<std::size_t>(m_current)];
+    return check->predicate->evaluate({.since = progress.seenSince, .notBefore = progress.currentSince}, m_evidence)
+               .truth != Truth::True;
+}
+
 int Runner::score() const
 {
     int points = -m_hintCost;
@@ -73,7 +83,7 @@ int Runner::earned(const Progress& progress, const Judge& judge) const
 {
     if (progress.state == StepState::Waiting) // its checks may have passed early, but can still be reset
         return 0;
-    if (m_moves && progress.state != StepState::Passed) // a challenge gives no partial credit
+    if (progress.step->challenge && progress.state != StepState::Passed) // a challenge gives no partial credit
         return 0;
     if (progress.earnsNoPoints || (progress.solved && !m_options.solveCounts))
         return 0;

@@ -172,7 +172,9 @@ StepView Runner::stepView(std::size_t index) const
     out.text = isDone ? progress.text : fillMarkdown(progress.step->text, m_evidence, progress.step->stage.button);
     out.takeaway = progress.takeaway;
     out.continuesCount = continuesPredictedCount(m_exercise, index);
-    if (progress.attempt.anchor().set && startsPredictedCount(m_exercise, index))
+    const bool hasEarlierEvents = progress.attempt.isRepeated() || progress.step->challenge || !progress.step->preparation.empty();
+    const bool countsFromAnchor = progress.step->anchor && hasEarlierEvents && !out.continuesCount;
+    if (progress.attempt.anchor().set && (countsFromAnchor || startsPredictedCount(m_exercise, index)))
         out.countsFrom = progress.attempt.anchor().at;
     out.kind = progress.step->kind;
     out.topologyOptions = findStepDisplay(*progress.step, m_exercise);
@@ -222,6 +224,8 @@ StepView Runner::stepView(std::size_t index) const
         out.advisesRetry = out.advisesRetry || out.checks.back().advisesRetry;
         out.checks.back().reportsMistake = judge.verdict() != ExerciseVerdict::Pass &&
             !out.checks.back().text.empty() && !judge.hasGenericText() && !judge.reportsProgress();
+        out.checks.back().reportsProgress = judge.verdict() == ExerciseVerdict::Unknown &&
+            !out.checks.back().text.empty() && judge.reportsProgress();
     }
     out.rounds = progress.rounds.view(out.checks, progress.attempt.judges(), m_evidence);
     if (progress.state == StepState::Current && progress.attempt.phase() == StepAttempt::Phase::Failed && !out.rounds.empty())
@@ -236,14 +240,14 @@ StepView Runner::stepView(std::size_t index) const
         out.retryInstructions = wordAction({.verb = "again"}, m_exercise) + '.';
         out.advisesRetry = true;
     }
-    if (m_moves) {
+    if (progress.step->challenge && countsMoves()) {
         out.moves = m_moves->view();
         const auto& made = m_evidence.events().of(kind::move);
         const EventId lastMove = made.empty() ? 0 : made.back().id;
         const bool movedDuringTest = !progress.step->play.empty() && progress.step->anchor && lastMove > progress.attempt.anchor().event;
         const bool isTested = hasFailed() && !progress.attempt.isRetried(lastMove) && !movedDuringTest;
-        if (progress.state == StepState::Current && (isLost() || (isTested && m_moves->isOutOfMoves()))) {
-            out.advisesRetry = !out.moves->canUndo || isLost();
+        if (progress.state == StepState::Current && (isLost(progress) || (isTested && m_moves->isOutOfMoves()))) {
+            out.advisesRetry = !out.moves->canUndo || isLost(progress);
             out.retryInstructions = out.advisesRetry
                 ? formatText(I18n::tr("%1 to begin with a fresh cluster.", "%1 is an instruction"), {wordAction({.verb = "again"}, m_exercise)})
                 : formatText(I18n::tr("%1 to try another action.", "%1 is an instruction"), {wordAction({.verb = "undo"}, m_exercise)});
@@ -258,7 +262,7 @@ StepView Runner::stepView(std::size_t index) const
             .cost = hint.cost,
             .available = progress.state == StepState::Current,
             .shown = progress.hintsShown[i],
-            .due = progress.state == StepState::Current && timeHasCome,
+            .due = progress.state == StepState::Current && timeHasCome && !out.awaitsCluster(),
             .showsLine = hint.showsLine});
     }
     return out;
@@ -276,6 +280,9 @@ GuideView Runner::view() const
     runner_view_detail::answerPredictions(out.steps, m_truths);
     out.hintCost = m_hintCost;
     out.mode = m_isSolving ? LabMode::Solving : LabMode::Student;
+    out.part = m_exercise.part;
+    out.otherParts = m_exercise.otherParts;
+    out.offersExport = m_exercise.offersExport;
     out.obstacles = obstacles();
     if (m_current >= 0 && out.steps[static_cast<std::size_t>(m_current)].advisesRetry) {
         for (auto& obstacle : out.obstacles) // the guide offers only one way back
@@ -296,6 +303,11 @@ GuideView Runner::view() const
     out.narrationNumber = m_narrator.number();
     if (m_finished) {
         out.finishText = finishText();
+        out.card.sentence = fillText(m_exercise.card.sentence, {}, m_evidence);
+        out.card.description = fillText(m_exercise.card.description, {}, m_evidence);
+        for (const auto& run : m_exercise.card.runs)
+            out.card.runs.push_back({.step = int(std::ranges::find(out.steps, run.step, &StepView::id) - out.steps.begin()),
+                .title = fillText(run.title, {}, m_evidence)});
         for (const auto& fork : m_exercise.forks)
             out.forks.push_back({.title = fillText(fork.title, {}, m_evidence), .description = fillText(fork.say, {}, m_evidence)});
     }
@@ -326,7 +338,7 @@ GuideView Runner::view() const
 /// With the moves that have passed a challenge, and what the lab did for the student to find out.
 std::string Runner::finishText() const
 {
-    const auto moves = m_moves && allPassed() ? m_moves->describeWin(m_evidence) : std::string();
+    const auto moves = m_moves && stepPassed(m_steps.back()) ? m_moves->describeWin(m_evidence) : std::string();
     const auto text = moves + fillMarkdown(m_exercise.finishText, m_evidence), secrets = m_diary.secretsText();
     return text + (text.empty() || secrets.empty() ? "" : "\n\n") + secrets;
 }

@@ -121,6 +121,8 @@ void Solver::tick()
 {
     if (m_check.empty())
         return;
+    if (m_runner.awaitsOmittedCheck(m_check) && m_clock.now() <= m_beginsBy)
+        return;
     const auto* judge = m_runner.judge(m_check);
     // Not waited for is a check that this runtime does not judge, or that nobody can any more.
     if (judge && judge->verdict() == ExerciseVerdict::Unknown && !judge->isSettled()) {
@@ -167,6 +169,9 @@ Status Solver::perform(const Action& action)
     if (const auto* fault = faultNamed(command.fault); !status && fault && fault->startsStoppedNode() && m_runner.isReady() &&
         solver_detail::isUp(m_session.snapshot(), command.node))
         return {}; // the student has started it already, and what follows is still to be done
+    const auto* node = status || m_by != Actor::Lab ? nullptr : m_session.exercise().node(command.node);
+    if (node && m_runner.isPreparing() && !solver_detail::isUp(m_session.snapshot(), command.node))
+        return {}; // an earlier step has stopped it, which the goal cannot rely on when it runs alone
     return status;
 }
 

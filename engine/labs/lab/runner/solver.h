@@ -31,6 +31,7 @@ public:
     Solver(Session& session, const Runner& runner, Clock& clock, Resolve resolve, Actor by = Actor::Solve);
 
     void begin(const std::vector<Action>& actions);
+    void setActor(Actor by) { m_by = by; }
     /// Sets a callback that is called shortly before each action. It may pause the lab.
     void setBeforeAction(std::function<void(const Action&)> callback) { m_beforeAction = std::move(callback); }
     /// Sets what carries out the action `try.begin`. It must call its argument when it is done.

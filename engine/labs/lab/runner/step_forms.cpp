@@ -92,7 +92,7 @@ FormDefaultsView formSuggestionsFor(int step, const Evidence& evidence)
 {
     const auto& steps = evidence.exercise().steps;
     FormDefaultsView forms;
-    if (evidence.exercise().isChallenge())
+    if (evidence.exercise().isChallenge() || (step >= 0 && steps[std::size_t(step)].challenge))
         return forms;
     for (int i = 0; i < std::ssize(steps); ++i) {
         const auto& candidate = steps[static_cast<std::size_t>(i)];

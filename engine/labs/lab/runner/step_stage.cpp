@@ -54,7 +54,7 @@ std::optional<CardButton> resolveCardButton(CardButton button, const Evidence& e
 /// if the step leaves the choice to the student.
 bool isFaultDone(const CardButton& button, const Step& step, EventId anchor, const Evidence& evidence)
 {
-    if (button.kind != CardButton::Kind::Fault || !step.anchor || anchor == 0)
+    if (button.kind != CardButton::Kind::Fault || !button.otherNode.empty() || !step.anchor || anchor == 0)
         return false;
     const auto* fault = faultNamed(button.verb);
     const auto* event = firstFit(*step.anchor, anchor, evidence);

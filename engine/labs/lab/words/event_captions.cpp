@@ -111,18 +111,10 @@ std::optional<EventCaption> findEventCaption(const Event& event)
             value + '\n' + alert + '\n' + field::instances(event) + '\n' + field::resolvedAlerts(event)};
 }
 
-std::string describeMoment(const DecidingMoment& moment)
+std::string describeOutcome(const StepOutcome& outcome)
 {
-    const auto caption = findEventCaption(moment.event);
-    auto sentence = caption ? caption->text : describeEvent(moment.event);
-    if (!sentence.ends_with('.'))
-        sentence += '.';
-    const auto time = formatClock(moment.snapshot->now - moment.snapshot->startedAt);
-    const Duration delay = moment.snapshot->now - moment.event.at;
-    if (delay <= DecidingMoment::captureDelayMax)
-        return formatText(I18n::tr("You see the deciding moment, at %1: %2"), {time, sentence});
-    return formatText(I18n::tr("You see the deciding moment, at %1, %2 after this: %3"),
-        {time, formatHumanDuration(delay), sentence});
+    return formatText(I18n::tr("You see the cluster as it was when this step passed, at %1."),
+        {formatClock(outcome.snapshot->now - outcome.snapshot->startedAt)});
 }
 
 } // namespace halab::lab

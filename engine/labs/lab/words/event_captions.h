@@ -19,9 +19,9 @@ struct EventCaption {
 /// Returns the caption of `event`, or std::nullopt if an audience need not know about it.
 std::optional<EventCaption> findEventCaption(const Event& event);
 
-struct DecidingMoment;
+struct StepOutcome;
 
-/// Returns the banner above a held picture, which names the moment's event.
-std::string describeMoment(const DecidingMoment& moment);
+/// Returns the banner above the topology view while that shows `outcome`.
+std::string describeOutcome(const StepOutcome& outcome);
 
 } // namespace halab::lab

@@ -201,8 +201,9 @@ private Q_SLOTS:
         QCOMPARE(m_session->runner().score(), 90);
     }
 
-    /// The feedback for a trial round counts only that round's notifications, even after later rounds have run.
-    void countsNotificationsPerRound()
+    /// A group that still fires reports the end of the app's alert. The step `build` accepts that, so the trial must,
+    /// too.
+    void trialAcceptsAlertsThatShareAGroup()
     {
         openAtBuildStep();
         auto solution = referenceSolution();
@@ -211,9 +212,8 @@ private Q_SLOTS:
         QVERIFY(m_session->play());
         m_session->world().runUntil([] { return false; }, 4min);
         const auto round = m_session->runner().view().steps[3].rounds.front();
-        QVERIFY2(round.notificationCount == 2 &&
-                round.text.starts_with("The webhook received 2 notifications about the app"),
-            round.text.c_str());
+        QVERIFY2(
+            round.notificationCount == 1 && round.verdict == halab::lab::ExerciseVerdict::Pass, round.text.c_str());
     }
 
     /// A lint finding points to the location of the mistake, and disappears when the mistake is fixed.

@@ -128,23 +128,22 @@ private Q_SLOTS:
         }
     }
 
-    /// Each day of a track must fill 90 to 100% of its planned length (1, 4 or 7 hours). docs/course.md must list the
-    /// labs and total minutes of each day.
+    /// Each day of a track must fill 90 to 100% of its planned length (100 minutes, or 1, 4 or 7 hours). docs/course.md
+    /// must list the labs and total minutes of each day.
     void trackDurationsMatchTitlesAndDocs()
     {
-        const std::map<std::string, int> minutesPerDay{{"hour", 60}, {"half-day", 4 * 60}, {"two-days", 7 * 60}};
+        const std::map<std::string, int> minutesPerDay{
+            {"main", 100}, {"hour", 60}, {"half-day", 4 * 60}, {"two-days", 7 * 60}};
         QFile page(QString::fromStdString(lt::sourceFolder()) + QStringLiteral("/docs/course.md"));
         QVERIFY(page.open(QIODevice::ReadOnly));
         const auto text = page.readAll().toStdString();
         const auto machine = halab::makeMachineHost();
         const auto course = halab::lab::loadCourse(machine->host().disk(), lt::sourceFolder() + "/labs");
         std::map<std::string, std::string> labNumbers;
-        int exercises = 0, challenges = 0;
         for (const auto& chapter : course.chapters) {
             QVERIFY2(chapter.endsWithChallenge, chapter.title.c_str());
             for (const auto& lab : chapter.exercises)
-                labNumbers[lab.id] = &lab == &chapter.exercises.back() ? "C" + std::to_string(++challenges)
-                                                                       : std::to_string(++exercises);
+                labNumbers[lab.id] = course.entries.at(lab.folder).label();
         }
         QCOMPARE(halab::joined(course.missingExercises), std::string());
         QCOMPARE(course.tracks.size(), minutesPerDay.size());
@@ -313,7 +312,9 @@ private Q_SLOTS:
             for (const auto& exercise : chapter.exercises)
                 QCOMPARE(exercise.id, exercise.folder.substr(exercise.folder.rfind('/') + 1));
         }
-        QCOMPARE(course.chapters[0].exercises[0].id, std::string("silence-sync"));
+        const auto& first = course.chapters[0].exercises;
+        QCOMPARE(course.entries.at(first[0].folder).label() + first[0].id, "0why-two");
+        QCOMPARE(course.entries.at(first[1].folder).label() + first[1].id, "1silence-sync");
     }
 
     void summaryHasSearchableTextAndConfiguration()

@@ -323,8 +323,8 @@ private Q_SLOTS:
                     continue;
                 QVERIFY2(lt::advanceToStep(run, step.id), lt::describe(run).constData());
                 for (const auto& blocker : notificationBlockers) {
-                    const bool isLesson =
-                        exercise->id == "watchdog" && blocker.kind == halab::lab::NodeKind::Alertmanager;
+                    const bool isLesson = (exercise->id == "watchdog" || exercise->id == "why-two") &&
+                        blocker.kind == halab::lab::NodeKind::Alertmanager;
                     if (!isLesson)
                         halab::test::verifyInFork([&] { verifyCheckStaysOpen(run, step.id, check.id, blocker); });
                 }

@@ -139,7 +139,7 @@ private Q_SLOTS:
             QCOMPARE(link.deadEnd, std::string());
     }
 
-    static void holdsNoPictureOfWhatTheStudentHasCorrected()
+    static void lateAnswerLeavesTheOutcome()
     {
         const lt::StudentRun run(lt::courseLabOptions("lose-one-prometheus"));
         QVERIFY(lt::advanceToStep(*run, "one"));
@@ -147,7 +147,8 @@ private Q_SLOTS:
         QVERIFY(lt::act(*run, "kill", "webhook"));
         run->answer("why", "log");
         const auto steps = run->snapshot().guide.steps;
-        QVERIFY(steps.at(1).moment && steps.at(2).isDone() && !steps.at(2).moment);
+        QVERIFY(steps.at(2).isDone() && steps.at(2).outcome);
+        QCOMPARE(steps.at(2).outcome->snapshot->node("webhook")->state, halab::lab::NodeState::Running);
     }
 
     static void hiddenFaultAppearsAfterTheDiagnosis()
@@ -156,8 +157,8 @@ private Q_SLOTS:
         QVERIFY(lt::advanceToStep(*run, "repair"));
         const auto present = run->snapshot();
         const auto& steps = present.guide.steps;
-        QVERIFY(std::ranges::none_of(steps.at(1).moment->snapshot->links, &halab::lab::LinkView::degraded));
-        QVERIFY(!steps.at(2).moment && steps.at(2).highlightedNodes.contains("kubernetes"));
+        QVERIFY(std::ranges::none_of(steps.at(1).outcome->snapshot->links, &halab::lab::LinkView::degraded));
+        QVERIFY(steps.at(2).highlightedNodes.contains("kubernetes"));
         QVERIFY(std::ranges::any_of(present.links, &halab::lab::LinkView::degraded));
     }
 

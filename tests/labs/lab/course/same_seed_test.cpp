@@ -52,7 +52,8 @@ private Q_SLOTS:
                 hasCluster = hasCluster || node.kind == halab::lab::NodeKind::Alertmanager;
         }
         QCOMPARE(digests[0], digests[1]);
-        QCOMPARE(digests[0] != digests[2], hasCluster);
+        const bool isPrologue = QByteArray(QTest::currentDataTag()).startsWith("why-two"); // its two never gossip
+        QCOMPARE(digests[0] != digests[2], hasCluster && !isPrologue);
     }
 };
 

@@ -33,7 +33,7 @@
   for: 15s
   not: [c5]
 - step: away
-  name: prometheus-1 has seen the app down until it stopped, and its true chart counts
+  name: prometheus-1 has seen the app down until it stopped, in an earlier attempt
   do:
     - stop: app
     - wait: 3s
@@ -45,15 +45,9 @@
     - stop: app
     - wait: 3s
     - start: app
-    - run_until: {check: c4}
-    - start: prometheus-1
-    - run_until: {check: c5}
-    - answer: {id: chart, value: one}
-    - wait: 2s
-    - answer: {id: drawn, value: zero}
-    - answer: {id: two, value: "0"}
-  for: 1s
-  ticks: [c6, c7]
+  for: 15s
+  not: [c4]
+  says: has already recorded a failure
 - step: ask
   name: the chart is said to have a gap
   do: [{answer: {id: drawn, value: gap}}]

@@ -1,0 +1,110 @@
+#include "common/progress/takeaway_card.h"
+
+#include "base/human_duration.h"
+#include "base/i18n.h"
+#include "cluster/picture/columns.h"
+#include "common/node_state/story_part.h"
+
+#include <algorithm>
+
+namespace halab::app {
+
+namespace {
+
+using CardBlockKind = lab::StoryBlock::Kind;
+
+/// Returns true if something has happened in `row` since `from`. An Alertmanager or a receiver always has a row,
+/// because its silence is a result, too.
+bool belongsOnCard(const lab::StoryRow& row, Time from, const lab::Snapshot& snapshot)
+{
+    const auto* node = row.peer.empty() ? snapshot.node(row.node) : nullptr;
+    if (node == nullptr || node->kind == lab::NodeKind::Prometheus)
+        return !row.blocks.empty();
+    if (actsAsScrapeTarget(snapshot, *node))
+        return std::ranges::any_of(row.blocks, [&](const lab::StoryBlock& block) { return block.from >= from; });
+    return node->kind == lab::NodeKind::Alertmanager || node->kind == lab::NodeKind::Receiver;
+}
+
+TakeawayCard::Run makeCardRun(const lab::StoryBuilder& story, const lab::StoryBuilder::Step& times,
+    const lab::StepView& step, const lab::Snapshot& snapshot)
+{
+    const Time since = std::max(step.countsFrom, times.from);
+    const Time until = std::max(since, step.outcome ? step.outcome->snapshot->now : times.passedAt);
+    const auto period = story.period(since, until, until);
+    TakeawayCard::Run out{.title = {},
+        .notificationCount = step.topologyOptions.phone ? std::optional(0) : std::nullopt,
+        .labStart = snapshot.startedAt,
+        .from = period.from,
+        .to = until};
+    for (auto row : story.rows(nodesInOrder(snapshot), {.from = out.from, .to = out.to}, out.to)) {
+        std::erase_if(row.blocks, [&](const lab::StoryBlock& block) {
+            const bool isEarlierNotification = block.kind == CardBlockKind::Received && block.from < since;
+            return isEarlierNotification || isOffTopic(block, step.topologyOptions) ||
+                !std::ranges::contains(cardBlockKinds(), block.kind, [](const auto& entry) { return entry.first; });
+        });
+        if (out.notificationCount)
+            *out.notificationCount += int(std::ranges::count_if(row.blocks,
+                [](const auto& block) { return block.kind == CardBlockKind::Received && !block.isFailed; }));
+        if (belongsOnCard(row, out.from, snapshot))
+            out.rows.push_back(std::move(row));
+    }
+    if (const auto* check = step.mainCheck(); check != nullptr && check->hasDeadline() && !check->mustHoldThroughout)
+        out.delay = check->elapsed;
+    return out;
+}
+
+} // namespace
+
+const std::vector<std::pair<lab::StoryBlock::Kind, std::string_view>>& cardBlockKinds()
+{
+    using enum lab::StoryBlock::Kind;
+    static const std::vector<std::pair<CardBlockKind, std::string_view>> kinds{{Stopped, "stopped"}, {Killed, "killed"},
+        {Paused, "paused"}, {Started, "started"}, {Link, "link"}, {TargetDown, "target down"}, {Pending, "pending"},
+        {Firing, "firing"}, {Undelivered, "undelivered"}, {GroupWait, "group wait"}, {PeerWait, "peer wait"},
+        {NotSent, "not sent"}, {Received, "received"}, {Silence, "silence"}, {Scrape, "scrape"}};
+    return kinds;
+}
+
+std::optional<TakeawayCard> makeTakeawayCard(const lab::StoryBuilder& story, const lab::Snapshot& snapshot)
+{
+    const auto& guide = snapshot.guide;
+    TakeawayCard out{.labTitle = guide.title, .sentence = guide.card.sentence, .description = guide.card.description};
+    for (const auto& run : guide.card.runs) {
+        const auto& step = guide.steps.at(std::size_t(run.step));
+        const auto times = std::ranges::find(story.steps(), step.id, &lab::StoryBuilder::Step::id);
+        if (step.state != lab::StepState::Passed || times == story.steps().end())
+            return std::nullopt;
+        out.runs.push_back(makeCardRun(story, *times, step, snapshot));
+        out.runs.back().title = run.title;
+    }
+    if (out.runs.empty())
+        return std::nullopt;
+    if (const auto& goal = guide.steps.back(); goal.moves && goal.outcome) {
+        out.changedLines = goal.outcome->changedLines;
+        out.moves = out.changedLines.empty() ? goal.moves->names : std::string();
+    }
+    return out;
+}
+
+std::string describeCardResult(const TakeawayCard::Run& run)
+{
+    if (!run.notificationCount)
+        return {};
+    const int count = *run.notificationCount;
+    if (count == 0)
+        return I18n::tr("no notification");
+    int resolvedCount = 0;
+    for (const auto& row : run.rows)
+        resolvedCount += int(std::ranges::count_if(row.blocks, [](const lab::StoryBlock& block) {
+            return block.kind == CardBlockKind::Received && block.isResolved && !block.isFailed;
+        }));
+    if (resolvedCount > 0)
+        return formatText(I18n::tr("%1 firing, %2 resolved", "notifications"),
+            {std::to_string(count - resolvedCount), std::to_string(resolvedCount)});
+    const auto text = I18n::tr("%n notification|%n notifications", nullptr, count);
+    return count == 1 && run.delay > Duration::zero()
+        ? formatText(I18n::tr("%1, after %2"), {text, formatHumanDuration(run.delay)})
+        : text;
+}
+
+} // namespace halab::app
