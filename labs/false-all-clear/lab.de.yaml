@@ -128,11 +128,11 @@ texts:
   - en: The alert of prometheus-2 was not firing all the time. Restart prometheus-1 again while it is firing.
     de: Der Alarm von prometheus-2 war nicht die ganze Zeit firing. Starte prometheus-1 noch einmal neu, während er firing ist.
   - en: |-
-      Restarting a single Prometheus can cause a false “resolved”. A second Prometheus prevents it. Restart one server after the other, and wait in between for at least the longest `for` below 10 minutes.
+      Restarting a single Prometheus can cause a false “resolved”. A second Prometheus prevents it. Restart one server after the other. In between, wait until the alerts of the first one fire again.
 
       With the default settings, this affects alerts with a `for` from about 3 to 9 minutes. From 10 minutes on, Prometheus restores the state of the alert. Before Prometheus 3.11, that fails for a rule with a template in its labels.
     de: |-
-      Der Neustart eines einzelnen Prometheus kann ein falsches „resolved“ auslösen. Ein zweiter Prometheus verhindert das. Starte einen Server nach dem anderen neu und warte dazwischen mindestens so lange wie das längste `for` unter 10 Minuten.
+      Der Neustart eines einzelnen Prometheus kann ein falsches „resolved“ auslösen. Ein zweiter Prometheus verhindert das. Starte einen Server nach dem anderen neu. Warte dazwischen, bis die Alarme des ersten wieder feuern.
 
       Mit den Standardwerten betrifft das Alarme mit einem `for` von etwa 3 bis 9 Minuten. Ab 10 Minuten stellt Prometheus den Zustand des Alarms wieder her. Vor Prometheus 3.11 misslingt das bei einer Regel mit einem Template in ihren Labels.
   - en: An alert fires only after the “for” of its rule has passed.

@@ -128,11 +128,11 @@ texts:
   - en: The alert of prometheus-2 was not firing all the time. Restart prometheus-1 again while it is firing.
     fr: L'alerte de prometheus-2 n'était pas firing tout le temps. Redémarrez prometheus-1 pendant qu'elle l'est.
   - en: |-
-      Restarting a single Prometheus can cause a false “resolved”. A second Prometheus prevents it. Restart one server after the other, and wait in between for at least the longest `for` below 10 minutes.
+      Restarting a single Prometheus can cause a false “resolved”. A second Prometheus prevents it. Restart one server after the other. In between, wait until the alerts of the first one fire again.
 
       With the default settings, this affects alerts with a `for` from about 3 to 9 minutes. From 10 minutes on, Prometheus restores the state of the alert. Before Prometheus 3.11, that fails for a rule with a template in its labels.
     fr: |-
-      Redémarrer un Prometheus seul peut provoquer un faux « resolved ». Un second Prometheus l'évite. Redémarrez les serveurs l'un après l'autre et attendez entre les deux au moins le plus long `for` inférieur à 10 minutes.
+      Redémarrer un Prometheus seul peut provoquer un faux « resolved ». Un second Prometheus l'évite. Redémarrez les serveurs l'un après l'autre. Entre les deux, attendez que les alertes du premier se redéclenchent.
 
       Avec les valeurs par défaut, cela touche les alertes avec un `for` d'environ 3 à 9 minutes. À partir de 10 minutes, Prometheus rétablit l'état de l'alerte. Avant Prometheus 3.11, cela échoue pour une règle qui a un modèle dans ses labels.
   - en: An alert fires only after the “for” of its rule has passed.

@@ -411,7 +411,7 @@ finish:
       - {step: restart, title: "Before"}
       - {step: goal, title: "After your repair"}
   text: |-
-    Restarting a single Prometheus can cause a false “resolved”. A second Prometheus prevents it. Restart one server after the other, and wait in between for at least the longest `for` below 10 minutes.
+    Restarting a single Prometheus can cause a false “resolved”. A second Prometheus prevents it. Restart one server after the other. In between, wait until the alerts of the first one fire again.
 
     With the default settings, this affects alerts with a `for` from about 3 to 9 minutes. From 10 minutes on, Prometheus restores the state of the alert. Before Prometheus 3.11, that fails for a rule with a template in its labels.
 grading: {pass: 70}

@@ -372,7 +372,7 @@ steps:
   - id: goal
     only: goal
     title: "Silence one server"
-    text: "Tonight you work on the server `db-1`. None of its alerts should notify anybody, whichever Alertmanager receives them. Alerts about other servers must still notify.\n\nAn alert names its server in the label `instance`. You have **one action**. {{do play goal}} to test it."
+    text: "Tonight you work on the server `db-1`. None of its alerts should notify anybody, whichever Alertmanager receives them. Alerts about other servers must still notify.\n\nAn alert names its server in the label `instance`. You have **one action**: {{do silence alertmanager-1 MATCHER 2h}}. {{do play goal}} to test it."
     kind: challenge
     moves: {fewest: 1, most: 1, only: [silence]}
     anchor: {kind: alert.received, match: {instance: web-1}}
@@ -395,7 +395,7 @@ steps:
         never: {until: {workshop: 28s, classroom: 6s}}
         pass: "One silence held back both alerts about db-1, on both Alertmanagers."
         fail:
-          - say: "The webhook was notified about db-1. That server has more than one kind of alert."
+          - say: "The webhook was notified about db-1. The silence must match the name of that server, whatever the alert is called."
       - id: loud
         title: "A notification about web-1"
         points: 50

@@ -343,3 +343,5 @@ texts:
     de: "Vorher"
   - en: "After your repair"
     de: "Nach deiner Reparatur"
+  - en: "Between the servers, port 9094 is for gossip, and every Alertmanager takes alerts on port 9093. The addresses with 127.0.0.1 are only for your browser."
+    de: "Zwischen den Servern ist Port 9094 für Gossip, und jeder Alertmanager nimmt Alarme auf Port 9093 an. Die Adressen mit 127.0.0.1 sind nur für deinen Browser."

@@ -343,3 +343,5 @@ texts:
     fr: "Avant"
   - en: "After your repair"
     fr: "Après votre réparation"
+  - en: "Between the servers, port 9094 is for gossip, and every Alertmanager takes alerts on port 9093. The addresses with 127.0.0.1 are only for your browser."
+    fr: "Entre les serveurs, le port 9094 sert au gossip, et chaque Alertmanager reçoit les alertes sur le port 9093. Les adresses en 127.0.0.1 ne servent qu'à votre navigateur."

@@ -573,7 +573,7 @@ steps:
           - when: {not: {config: {at: prometheus-1, file: /etc/prometheus/prometheus.yml, path: alerting, in_use: true}}}
             say: You changed the file, but prometheus-1 has not read it yet. {{do reload prometheus-1}}.
           - when: {config: {at: prometheus-1, file: /etc/prometheus/prometheus.yml, path: alerting, has: ":9094"}}
-            say: Port 9094 is for gossip. Alerts that are sent there are lost. Use the web port, 9093.
+            say: "Between the servers, port 9094 is for gossip, and every Alertmanager takes alerts on port 9093. The addresses with 127.0.0.1 are only for your browser."
           - say: "The alert did not reach both Alertmanagers before the crash. Where does prometheus-1 send its alerts?"
       - id: in-time
         title: "What the webhook receives"

@@ -585,7 +585,7 @@ steps:
         - start: alertmanager-1
         - wait: {workshop: 30s, classroom: 6s}
         - alert.post: {at: prometheus-1, labels: {alertname: "Test{{attempt_suffix}}"}, lasts: 10m}
-        - wait: {workshop: 27s, classroom: 6s}
+        - wait: 1s
         - kill: alertmanager-1
     solve:
       - args.set: {node: alertmanager-2, args: {cluster.peer-timeout: 1s}}
@@ -598,7 +598,7 @@ steps:
         title: "What the webhook receives"
         points: 33
         notification: {receiver: webhook, status: firing, match: {alertname: "Test{{attempt_suffix}}"}, from: alertmanager-2}
-        eventually: {within: {workshop: 11s, classroom: 3700ms}}
+        eventually: {within: {workshop: 37s, classroom: 8700ms}}
         pass: "alertmanager-2 notified {{elapsed}} after the crash."
         fail:
           - say: "alertmanager-2 still waits too long for its peer. Remember that a changed flag needs a restart."

@@ -14795,8 +14795,8 @@ hochverfügbar</translation>
         <translation>%1 firing, %2 resolved</translation>
     </message>
     <message>
-        <source>%1, after %2</source>
-        <translation>%1, nach %2</translation>
+        <source>1 notification, %1 after the alert</source>
+        <translation>1 Benachrichtigung, %1 nach dem Alarm</translation>
     </message>
 </context>
 <context>

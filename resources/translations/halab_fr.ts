@@ -14795,8 +14795,8 @@ en haute disponibilité</translation>
         <translation>%1 firing, %2 resolved</translation>
     </message>
     <message>
-        <source>%1, after %2</source>
-        <translation>%1, après %2</translation>
+        <source>1 notification, %1 after the alert</source>
+        <translation>1 notification, %1 après l&apos;alerte</translation>
     </message>
 </context>
 <context>

@@ -72,8 +72,8 @@ QJsonObject toCardJson(const TakeawayCard::Run& run)
     }
     return {{"title", toCardJson(run.title)},
         {"notifications", run.notificationCount ? QJsonValue(*run.notificationCount) : QJsonValue()},
-        {"delay", seconds(run.delay)}, {"lab_start", toCardJson(run.labStart)}, {"from", toCardJson(run.from)},
-        {"to", toCardJson(run.to)}, {"rows", rows}};
+        {"lab_start", toCardJson(run.labStart)}, {"from", toCardJson(run.from)}, {"to", toCardJson(run.to)},
+        {"rows", rows}};
 }
 
 TakeawayCard parseCard(const QJsonDocument& json)
@@ -87,7 +87,6 @@ TakeawayCard parseCard(const QJsonDocument& json)
         const auto count = value["notifications"];
         card.runs.push_back({.title = textOfCardJson(value["title"]),
             .notificationCount = count.isDouble() ? std::optional(count.toInt()) : std::nullopt,
-            .delay = std::chrono::round<Duration>(std::chrono::duration<double>(value["delay"].toDouble())),
             .labStart = timeOfCardJson(value["lab_start"]),
             .from = timeOfCardJson(value["from"]),
             .to = timeOfCardJson(value["to"])});

@@ -28,13 +28,16 @@ bool belongsOnCard(const lab::StoryRow& row, Time from, const lab::Snapshot& sna
 TakeawayCard::Run makeCardRun(const lab::StoryBuilder& story, const lab::StoryBuilder::Step& times,
     const lab::StepView& step, const lab::Snapshot& snapshot)
 {
-    const Time since = std::max(step.countsFrom, times.from);
+    const Time since = isZero(step.countsFrom) ? times.from : step.countsFrom;
     const Time until = std::max(since, step.outcome ? step.outcome->snapshot->now : times.passedAt);
-    const auto period = story.period(since, until, until);
+    Time from = story.period(since, until, until).from; // may leave out what came before a long pause
+    for (const auto& block : story.blocks(since, until))
+        if (block.from >= since && !lab::isTick(block.kind))
+            from = std::min(from, block.from - std::chrono::milliseconds{500});
     TakeawayCard::Run out{.title = {},
         .notificationCount = step.topologyOptions.phone ? std::optional(0) : std::nullopt,
         .labStart = snapshot.startedAt,
-        .from = period.from,
+        .from = from,
         .to = until};
     for (auto row : story.rows(nodesInOrder(snapshot), {.from = out.from, .to = out.to}, out.to)) {
         std::erase_if(row.blocks, [&](const lab::StoryBlock& block) {
@@ -48,8 +51,6 @@ TakeawayCard::Run makeCardRun(const lab::StoryBuilder& story, const lab::StoryBu
         if (belongsOnCard(row, out.from, snapshot))
             out.rows.push_back(std::move(row));
     }
-    if (const auto* check = step.mainCheck(); check != nullptr && check->hasDeadline() && !check->mustHoldThroughout)
-        out.delay = check->elapsed;
     return out;
 }
 
@@ -61,7 +62,8 @@ const std::vector<std::pair<lab::StoryBlock::Kind, std::string_view>>& cardBlock
     static const std::vector<std::pair<CardBlockKind, std::string_view>> kinds{{Stopped, "stopped"}, {Killed, "killed"},
         {Paused, "paused"}, {Started, "started"}, {Link, "link"}, {TargetDown, "target down"}, {Pending, "pending"},
         {Firing, "firing"}, {Undelivered, "undelivered"}, {GroupWait, "group wait"}, {PeerWait, "peer wait"},
-        {NotSent, "not sent"}, {Received, "received"}, {Silence, "silence"}, {Scrape, "scrape"}};
+        {Notification, "sent"}, {NotSent, "not sent"}, {Received, "received"}, {Silence, "silence"},
+        {Scrape, "scrape"}};
     return kinds;
 }
 
@@ -94,17 +96,24 @@ std::string describeCardResult(const TakeawayCard::Run& run)
     if (count == 0)
         return I18n::tr("no notification");
     int resolvedCount = 0;
-    for (const auto& row : run.rows)
-        resolvedCount += int(std::ranges::count_if(row.blocks, [](const lab::StoryBlock& block) {
-            return block.kind == CardBlockKind::Received && block.isResolved && !block.isFailed;
-        }));
+    Time alertArrivedAt = Time::max(), notifiedAt = zeroTime;
+    for (const auto& row : run.rows) {
+        for (const auto& block : row.blocks) {
+            if (block.kind == CardBlockKind::GroupWait)
+                alertArrivedAt = std::min(alertArrivedAt, block.from);
+            if (block.kind != CardBlockKind::Received || block.isFailed)
+                continue;
+            resolvedCount += int(block.isResolved);
+            notifiedAt = block.from;
+        }
+    }
     if (resolvedCount > 0)
         return formatText(I18n::tr("%1 firing, %2 resolved", "notifications"),
             {std::to_string(count - resolvedCount), std::to_string(resolvedCount)});
-    const auto text = I18n::tr("%n notification|%n notifications", nullptr, count);
-    return count == 1 && run.delay > Duration::zero()
-        ? formatText(I18n::tr("%1, after %2"), {text, formatHumanDuration(run.delay)})
-        : text;
+    if (count > 1 || notifiedAt <= alertArrivedAt)
+        return I18n::tr("%n notification|%n notifications", nullptr, count);
+    return formatText(I18n::tr("1 notification, %1 after the alert"),
+        {formatHumanDuration(std::chrono::round<std::chrono::seconds>(notifiedAt - alertArrivedAt))});
 }
 
 } // namespace halab::app

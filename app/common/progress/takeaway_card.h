@@ -18,7 +18,6 @@ struct TakeawayCard {
         std::string title;
         /// The number of notifications in `rows`. std::nullopt if the lab has no receiver for them.
         std::optional<int> notificationCount;
-        Duration delay{}; ///< From the failure to the only notification. Zero if the step has not measured that.
         Time labStart = zeroTime, from = zeroTime, to = zeroTime;
         std::vector<lab::StoryRow> rows = {};
     };
@@ -37,7 +36,7 @@ const std::vector<std::pair<lab::StoryBlock::Kind, std::string_view>>& cardBlock
 /// `story` must have received all events of the run.
 std::optional<TakeawayCard> makeTakeawayCard(const lab::StoryBuilder& story, const lab::Snapshot& snapshot);
 
-/// Returns the result of `run`, such as "1 notification, after 9 s", or an empty string if it counts none.
+/// Returns the result of `run`, such as "1 notification, 9 s after the alert", or an empty string if it counts none.
 std::string describeCardResult(const TakeawayCard::Run& run);
 
 } // namespace halab::app

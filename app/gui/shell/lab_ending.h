@@ -4,8 +4,7 @@
 
 #include <QObject>
 #include <QPointer>
-
-class QScrollArea;
+#include <QScrollArea>
 
 namespace halab::app {
 

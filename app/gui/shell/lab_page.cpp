@@ -463,7 +463,7 @@ void LabPage::showSnapshot(const lab::SnapshotPtr& snapshot)
         showFailure(QString::fromStdString(snapshot->error));
 }
 
-/// Makes and saves the lab's card when the guide first shows the result, which counts as an extra step.
+/// Creates and saves the lab's card when the guide first shows the result, which counts as an extra step.
 void LabPage::updateEnding(int shownStep)
 {
     const bool showsResult =

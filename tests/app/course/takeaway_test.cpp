@@ -14,6 +14,7 @@
 
 #include <QLabel>
 #include <QLineEdit>
+#include <QRegularExpression>
 
 using namespace halab;
 using namespace halab::app;
@@ -48,7 +49,7 @@ class TakeawayTest : public QObject {
     {
         QStringList out;
         for (const auto* label : card.findChildren<QLabel*>(name))
-            out << (name.isEmpty() ? label->text() : label->text().section(", after", 0, 0));
+            out << (name.isEmpty() ? label->text() : label->text().remove(QRegularExpression(", .* after the alert")));
         return out;
     }
 
@@ -109,10 +110,10 @@ private Q_SLOTS:
         const QString none = "no notification", one = "1 notification", two = "2 notifications";
         row("one-label-too-many", {two, one}, "labeldrop");
         row("silence-sync", {none, one});
+        row("three-ways-to-leave", {one, one}, "=1s");
         if (!qEnvironmentVariableIsSet("HALAB_ALL_SCREENSHOTS"))
             return;
         row("lose-one-prometheus", {one, "0 firing, 1 resolved"});
-        row("three-ways-to-leave", {one, one}, "=1s");
         row("page-twice", {two}, "Cut");
         row("tell-every-one", {one, one}, "alertmanager-2:9093");
         row("lose-an-alert", {none});
@@ -134,6 +135,9 @@ private Q_SLOTS:
         const auto* card = student.find("takeawayCard");
         QTEST(textsOf(*card, "cardResult"), "results");
         QVERIFY(textsOf(*card).join(u'\n').contains(repair));
+
+        QVERIFY(
+            name != "three-ways-to-leave" || textsOf(*card).filter(QRegularExpression(", (11|9).s after")).size() == 2);
 
         const auto stored = loadCards({name});
         QCOMPARE(stored.size(), 1U);

@@ -91,7 +91,7 @@ void GuideNotices::show(const lab::GuideView& guide)
     const auto waiting = sanitizeText(guide.waitingFor);
     const bool isResuming = guide.isCatchingUp();
     m_waitingTitle->setText(isResuming ? tr("Restoring your progress") : tr("Getting ready"));
-    const bool isPreparing = guide.mode == lab::LabMode::Preparing;
+    const bool isPreparing = guide.mode == lab::LabMode::Preparing && m_showsCurrentStep;
     const QString progress = isPreparing ? tr("The lab is preparing this step.")
         : guide.stepsToResume > 0 && guide.ready
         ? tr("The lab is replaying the steps that you have finished. Steps left: %1").arg(guide.stepsToResume)

@@ -23,6 +23,8 @@ class GuideNotices : public QWidget {
 public:
     explicit GuideNotices(QWidget* parent = nullptr);
     void show(const lab::GuideView& guide);
+    /// While the guide shows a finished step, the preparation of the current one gets no notice.
+    void setShowsCurrentStep(bool on) { m_showsCurrentStep = on; }
     void showStarting();
     void clear();
     void showProblem(const QString& text); ///< Shows `text` as a problem notice and removes all other notices.
@@ -45,6 +47,7 @@ private:
     QVBoxLayout* m_repairButtons = nullptr;
     /// Identifies the set of repair buttons on screen. The buttons are rebuilt only if this key changes.
     QString m_repairButtonsKey;
+    bool m_showsCurrentStep = true;
 };
 
 /// A card that counts down the time until the last check ends. It is shown when all steps are done but some checks

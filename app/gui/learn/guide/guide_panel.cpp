@@ -254,6 +254,7 @@ void GuidePanel::show(const lab::GuideView& guide)
     const int previousStep = currentStep();
     m_navigation.onProgress(guideProgressOf(guide));
     m_hasOpenIncident = guide.hasOpenIncident();
+    m_notices->setShowsCurrentStep(m_navigation.shownStep() == guide.currentStep);
     m_notices->show(guide);
     const bool hadCountdown = !m_finalCountdown->isHidden(), wasFinished = !m_finishCard->isHidden();
     m_finalCountdown->show(guide);

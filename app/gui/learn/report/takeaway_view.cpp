@@ -33,7 +33,7 @@ QWidget* makeRunPanel(const TakeawayCard::Run& run, QWidget* parent)
     result->setAlignment(Qt::AlignRight);
     for (auto* label : {title, result}) {
         label->setFont(Theme::font(1.1, QFont::DemiBold));
-        header->addWidget(label, label == result ? 3 : 2);
+        header->addWidget(label, label == result ? 2 : 1);
     }
     Lanes lanes{.labStart = run.labStart, .from = run.from, .to = run.to};
     for (const auto& row : run.rows)

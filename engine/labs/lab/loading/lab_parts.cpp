@@ -41,6 +41,8 @@ Status selectPart(LabPart part, Exercise& exercise)
         return fail(ErrorKind::NotFound, "this lab has no goal");
     if (exercise.otherParts.contains(LabPart::Long) || !countsAsProgress(part))
         exercise.demo.lessons.clear(); // they sum up steps that are left out, so the takeaways replace them
+    if (!selected.empty() && selected.back().onlyIn == LabPart::Goal)
+        exercise.finishText.clear(); // it sums up the guided steps
     exercise.part = part;
     exercise.steps = std::move(selected);
     if (part == LabPart::Long) // it has the steps that do the preparation
