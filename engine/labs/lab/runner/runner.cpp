@@ -84,7 +84,9 @@ void Runner::noteNarration(const Event& event)
     if (m_try && m_ready)
         m_try->onEvent(event);
     noteTrial(event);
-    if (m_ready && !isPreparing())
+    if (isPreparing()) // it changes what the last caption was about
+        m_narrator.withdrawAuthored();
+    else if (m_ready)
         m_said = m_narrator.onEvent(event, m_evidence, [this] { return isOffPath(); });
 }
 
