@@ -205,6 +205,36 @@ private Q_SLOTS:
         QCOMPARE(findChangedPaths(m_machines->snapshot("second"), before), "");
     }
 
+    static void testSaysWhatTheCountersShow_data()
+    {
+        QTest::addColumn<QStringList>("counters"); // Those that the test alert raises from 0 to 1.
+        QTest::addColumn<bool>("isMuted");
+        QTest::addColumn<QString>("failure");
+        const QString begun = "notifications_total", ended = "notification_requests_total";
+        QTest::newRow("accepted") << QStringList{begun, ended} << false << "";
+        QTest::newRow("the receiver hangs") << QStringList{begun} << false << "has not answered";
+        QTest::newRow("the receiver refuses")
+            << QStringList{begun, ended, "notification_requests_failed_total"} << false << "could not deliver";
+        QTest::newRow("nothing is sent") << QStringList() << false << "has sent nothing";
+        QTest::newRow("silenced") << QStringList() << true << "mutes the test alert";
+    }
+    void testSaysWhatTheCountersShow()
+    {
+        QFETCH(const QStringList, counters);
+        QFETCH(const bool, isMuted);
+        QFETCH(const QString, failure);
+        install("units", 1, true);
+        QCOMPARE(runSteps(changeFiles(false)), "");
+        std::string metrics;
+        for (const QString& name : counters)
+            metrics += "alertmanager_" + name.toStdString() + "{integration=\"webhook\"} 1\n";
+        m_machines->write("", "counters", metrics);
+        if (isMuted)
+            m_machines->write("", "muted", "");
+        const std::string output = runScript("test alertname=Test");
+        QVERIFY2(output.empty() == failure.isEmpty() && output.contains(failure.toStdString()), output.c_str());
+    }
+
     void syncNamesAnEditThatIsNotInstalled()
     {
         install("units", 1, true);

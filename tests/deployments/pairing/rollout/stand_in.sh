@@ -18,6 +18,15 @@ print_metrics() {
     echo 'x_build_info{version="1"} 1'
     echo 'alertmanager_cluster_members 2'
     echo '{"data":{"yaml":"global: {}"}}'
+    [ ! -f "$state/test-alert" ] || cat "$MACHINES/counters" # as they are once the test alert has been handled
+}
+
+# Lists the test alert below a heading, unless the file $MACHINES/muted exists. There are no other alerts.
+run_amtool() {
+    case $* in
+    *'alert add'*) touch "$state/test-alert" ;;
+    *'alert query'*pair_test=at_*) [ -f "$MACHINES/muted" ] || printf 'Alertname\nTest\n' ;;
+    esac
 }
 
 start_unit() {
@@ -127,6 +136,7 @@ runuser) shift 3 && exec "$@" ;;
 useradd | groupadd) for last; do :; done && echo "$last" >>"$state/accounts" ;;
 id) case $1 in -*) command -p id "$@" ;; *) [ "$1" = root ] || grep -qx "$1" "$state/accounts" ;; esac ;;
 apt) [ "$1" = update ] || cp -r "$MACHINES/packages/." "$root/" ;;
-amtool | promtool | sleep | sysctl | timeout) ;;
+amtool) run_amtool "$@" ;;
+promtool | sleep | sysctl | timeout) ;;
 *) fail "no stand-in" ;;
 esac
