@@ -75,7 +75,9 @@ void StepButton::showStep(const lab::SnapshotPtr& snapshot, int step)
         if (m_form)
             m_form->dismiss();
         if (action) {
-            m_run.nodeActions()->hide(); // left open in an earlier step, they would take the button's place
+            // Left open in an earlier step, the node's actions would take the button's place.
+            if (m_run.nodeActions()->node() == node())
+                m_run.nodeActions()->hide();
             setText(sanitizeLabel(sanitizeLine(action->label)));
             setAccessibleName(QStringLiteral("%1, %2").arg(sanitizeLine(action->label), sanitizeLine(action->node)));
         }
