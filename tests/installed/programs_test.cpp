@@ -89,7 +89,7 @@ private Q_SLOTS:
         QCOMPARE(listed.code, 0);
         const auto lines = listed.out.trimmed().split('\n');
         QVERIFY2(lines.size() >= 2, qPrintable(combinedOutput(listed)));
-        QVERIFY2(lines[0].startsWith("silence-sync ") && lines[1].startsWith("lose-one-prometheus "), // course order
+        QVERIFY2(lines[0].startsWith("why-two ") && lines[1].startsWith("silence-sync "), // course order
             qPrintable(combinedOutput(listed)));
         for (const auto& line : lines) {
             const auto lab = QString::fromUtf8(line.split(' ').first());
