@@ -61,3 +61,5 @@ texts:
     de: "Die App läuft wieder, also gibt es nichts zu melden. {{do again}} und lass die App gestoppt."
   - en: "You started alertmanager-1, and it rang the phone. This step shows that a second one can do that. {{do again}}."
     de: "Du hast alertmanager-1 gestartet, und er hat das Telefon klingeln lassen. Dieser Schritt zeigt, dass ein zweiter das kann. {{do again}}."
+  - en: "This asks alertmanager-2. It lists the alert `AppDown`."
+    de: "Das fragt alertmanager-2. Er listet den Alarm `AppDown` auf."

@@ -61,3 +61,5 @@ texts:
     fr: "L'app fonctionne de nouveau, il n'y a donc rien à signaler. {{do again}} et laissez l'app arrêtée."
   - en: "You started alertmanager-1, and it rang the phone. This step shows that a second one can do that. {{do again}}."
     fr: "Vous avez démarré alertmanager-1, et il a fait sonner le téléphone. Cette étape montre qu'un second peut le faire. {{do again}}."
+  - en: "This asks alertmanager-2. It lists the alert `AppDown`."
+    fr: "Cette commande interroge alertmanager-2. Il affiche l’alerte `AppDown`."

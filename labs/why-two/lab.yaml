@@ -117,6 +117,9 @@ steps:
     title: "Add a second one"
     text: "Here is a second Alertmanager. Prometheus already has its address. {{do start alertmanager-2}}."
     takeaway: "With a second Alertmanager, the phone rings."
+    try:
+      run: curl -sS http://127.0.0.1:9094/api/v2/alerts
+      look: "This asks alertmanager-2. It lists the alert `AppDown`."
     kind: do
     anchor: {kind: node.started, at: alertmanager-2}
     solve:
