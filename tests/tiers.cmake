@@ -31,7 +31,8 @@ halab_exclude_from_quick_tier(slow
     rootcause.drill_shortcuts
     rootcause.drill_fidelity rootcause.drill_mutants export.export_meaning export_trial.export_trial
     export.secret_outputs lint.unreadable installed.nonsense installed.programs
-    lab.on_call lab.incident_verdict app.on_call terminal.on_call lab.old_progress lab.other_timings lab.variation
+    lab.on_call lab.incident_verdict lab.incident_durations
+    app.on_call terminal.on_call lab.old_progress lab.other_timings lab.variation
     lab.any_way lab.any_way_loopback lab.built_pairs lab.busy_machine lab.debrief lab.every_command
     lab.every_lab_loopback lab.forks lab.idle_student lab.near_misses lab.omitted_steps lab.recording lab.same_seed
     app.diagnosis_help lab.present_state lab.undo lab.drawing lab.design_forms convert.design_routing app.renamed_export app.side_panel app.pair_page app.lesson_help app.design_drafts app.drafts app.first_demo installed.foreign_files installed.interrupted_writes

@@ -19,6 +19,12 @@ inline std::string closedDuringIncidentText()
     return I18n::tr("Real servers do not offer this, so it stays closed until the incident is over.");
 }
 
+inline std::string evidenceSourcesText()
+{
+    return I18n::tr(
+        "You can choose among the files, flags, silences, logs and metrics as they were before your repair.");
+}
+
 inline std::string giveUpIncidentText()
 {
     return I18n::tr("This ends the incident and shows its cause. It does not count as solved.");

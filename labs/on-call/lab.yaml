@@ -1,4 +1,4 @@
-halab: 4
+halab: 5
 id: on-call
 title: On call
 level: advanced
@@ -62,7 +62,7 @@ steps:
     kind: diagnose
     title: “{{shop}} was down, and nobody was paged.”
     text: >-
-      The team {{sales}} heard of the outage from its customers. Find the cause in the files, flags, servers or links,
+      The {{sales}} team heard of the outage from its customers. Find the cause in the files, flags, servers or links,
       and repair it. To watch the outage, or to test your repair, {{do play incident}}. Times are shortened: a page is
       due within 14 s.
     pane: tall
@@ -86,19 +86,23 @@ steps:
             when: {notification: *page}
             say: The pager rang more than once.
           - &unpaged
-            say: Nobody was paged.
+            say: Nobody was paged in time.
       - &pair
         id: pair
         title: The repair also holds in a simulated copy
         points: 100
         drill:
-          trials: # An app that never runs stands for an outage that is older than any range in a rule.
-            - &alone
+          trials:
+            - title: Two long outages in a row
+              anchor: {kind: node.stopped, at: shop}
+              outages: {paged_within: 14s, quiet_for: 1h, resolved_within: 6m} # the default group_interval is 5m
+              checks: [{id: messages, notification: {receiver: pager, about: [shop, sales]}}]
+            - &alone # An app that never runs stands for an outage that is older than any range in a rule.
               title: An outage of hours, without mon-2
               without: [shop, mon-2]
               anchor: {kind: step.started}
               do:
-                - alert.post: {at: &senders [prometheus-1, prometheus-2], labels: {alertname: DiskFull, team: storage, severity: critical}, lasts: 40s}
+                - alert.post: {at: &senders [prometheus-1, prometheus-2], labels: {alertname: DiskFull, team: storage, severity: critical}, lasts: 20s}
                 - alert.post: {at: *senders, labels: {alertname: ExportLate, team: data, severity: warning}}
                 - alert.post: {at: *senders, labels: {alertname: QueueLong, team: search, severity: warning}}
               checks:
@@ -106,11 +110,11 @@ steps:
                   notification: *page
                   eventually: {within: 25s}
                   fail:
-                    - say: This machine did not page, or no longer fires the alert so late in an outage.
-                - {id: single, notification: *page, count: {min: 1, max: 1, window: [0s, 75s]}, fail: [*repeated, *unpaged]}
+                    - say: This machine did not page by itself. Here, the outage is older than any range in a rule.
+                - {id: single, notification: *page, count: {min: 1, max: 1, window: [0s, 27s]}, fail: [*repeated, *unpaged]}
                 - id: firing
                   notification: &allClear {receiver: pager, status: resolved, about: [shop, sales]}
-                  never: {until: 75s}
+                  never: {until: 27s}
                   fail:
                     - say: The pager said “resolved” while {{shop}} was still down.
                 - id: heartbeat
@@ -149,16 +153,243 @@ incidents:
   levels: [First week, On the rota, "Bad night: two faults at once"]
   names:
     - [shop, ShopDown, sales]
-    - [checkout, CheckoutDown, payments]
-    - [booking, BookingDown, travel]
-    - [portal, PortalDown, support]
-    - [tracker, TrackerDown, logistics]
   swaps:
     - [mon-1, mon-2]
     - [prometheus-1, prometheus-2]
     - [alertmanager-1, alertmanager-2]
     - ["127.0.0.1:9090", "127.0.0.1:9091"]
     - ["127.0.0.1:9093", "127.0.0.1:9094"]
+
+  cases:
+    sale:
+      title: The silent sale
+      story: >-
+        The shop went down in the first hour of the winter sale. The day before, somebody had tidied up the
+        monitoring. Customers noticed the outage long before the team did.
+      names: [shop, ShopDown, sales]
+      edits:
+        - at: *senders
+          file: apps.yml
+          append: |2
+
+                  - alert: CartsAbandoned
+                    expr: rate(carts_abandoned_total[30m]) > 5
+                    labels: {severity: warning, team: sales}
+    rota:
+      title: The new rota
+      story: >-
+        The payments team took over its own pager last week. Its first nights were pleasantly quiet. Then the bank
+        asked why no payment had arrived since the morning.
+      names: [checkout, CheckoutDown, payments]
+      edits:
+        - at: *senders
+          file: apps.yml
+          append: |2
+
+                  - alert: CardsDeclined
+                    expr: rate(cards_declined_total[15m]) > 2
+                    labels: {severity: warning, team: fraud}
+        - &addRoute
+          at: [alertmanager-1, alertmanager-2]
+          file: alertmanager.yml
+          replace: "\ninhibit_rules:"
+          with: "    - {matchers: [team=\"fraud\"], receiver: chat}\n\ninhibit_rules:"
+    move:
+      title: Two rings at three
+      story: >-
+        The monitoring moved to new machines, and the move looked clean. At three in the morning, the customer portal
+        failed. The engineer spent ten minutes looking for a second outage that did not exist.
+      names: [portal, PortalDown, support]
+      edits:
+        - at: *senders
+          file: apps.yml
+          append: |2
+
+                  - alert: LoginsFailing
+                    expr: rate(logins_failed_total[15m]) > 1
+                    labels: {severity: warning, team: support}
+    echo:
+      title: The echo
+      story: >-
+        The travel team copied its monitoring from another department. Since then, each outage of the booking site
+        rings more than once. Some colleagues have begun to mute their phones.
+      names: [booking, BookingDown, travel]
+      edits:
+        - at: *senders
+          file: apps.yml
+          append: |2
+
+                  - alert: SeatsOverbooked
+                    expr: seats_booked > seats_available
+                    labels: {severity: warning, team: hotels}
+        - <<: *addRoute
+          with: "    - {matchers: [team=\"hotels\"], receiver: chat}\n\ninhibit_rules:"
+    upgrade:
+      title: A routine upgrade
+      story: >-
+        One monitoring machine was due for an upgrade, and nobody worried, because there are two. During that half
+        hour, the parcel tracker failed. Forty drivers called the depot.
+      names: [tracker, TrackerDown, logistics]
+      edits:
+        - at: *senders
+          file: apps.yml
+          append: |2
+
+                  - alert: ParcelsUnscanned
+                    expr: parcels_unscanned > 500
+                    labels: {severity: warning, team: logistics}
+    green:
+      title: All lights green
+      story: >-
+        The invoice service failed on the last day of the month. Every monitoring server was up, and the heartbeat
+        never stopped. The auditors want to know how that is possible.
+      names: [invoices, InvoicesDown, finance]
+      edits:
+        - at: *senders
+          file: apps.yml
+          append: |2
+
+                  - alert: InvoicesUnsent
+                    expr: invoices_unsent > 100
+                    labels: {severity: warning, team: tax}
+        - <<: *addRoute
+          with: "    - {matchers: [team=\"tax\"], receiver: chat}\n\ninhibit_rules:"
+    quiet:
+      title: The quiet week
+      story: >-
+        The media team declared war on noisy alerts, and won. For a whole week, its pager did not ring once. On
+        Friday, a photographer mentioned that the gallery had been down.
+      names: [gallery, GalleryDown, media]
+      edits:
+        - at: *senders
+          file: apps.yml
+          append: |2
+
+                  - alert: ThumbnailsLate
+                    expr: thumbnails_waiting > 1000
+                    labels: {severity: warning, team: video}
+        - <<: *addRoute
+          with: "    - {matchers: [team=\"video\"], receiver: chat}\n\ninhibit_rules:"
+    spare:
+      title: The spare tyre
+      story: >-
+        The second monitoring machine has run for a year without ever being needed. Last night, it had to work alone
+        for the first time. The robots in the warehouse stood still until the early shift arrived.
+      names: [warehouse, WarehouseDown, fulfilment]
+      edits:
+        - at: *senders
+          file: apps.yml
+          append: |2
+
+                  - alert: RobotsIdle
+                    expr: avg(robots_idle_ratio) > 0.5
+                    labels: {severity: warning, team: fulfilment}
+    rescuers:
+      title: Two rescuers
+      story: >-
+        The ticket site failed just as a concert went on sale. Two pages woke two people, and each restarted what the
+        other had just repaired. Yet the Alertmanagers insist that they are one cluster.
+      names: [tickets, TicketsDown, events]
+      edits:
+        - at: *senders
+          file: apps.yml
+          append: |2
+
+                  - alert: WaitingRoomFull
+                    expr: visitors_waiting > 20000
+                    labels: {severity: warning, team: venues}
+        - <<: *addRoute
+          with: "    - {matchers: [team=\"venues\"], receiver: chat}\n\ninhibit_rules:"
+    deployment:
+      title: The announced deployment
+      story: >-
+        The payroll team deploys at night, and always silences its alert first. The colleague on call was woken all
+        the same. She has asked for an explanation before the next release.
+      names: [payroll, PayrollDown, personnel]
+      edits:
+        - at: *senders
+          file: apps.yml
+          append: |2
+
+                  - alert: PayslipsMissing
+                    expr: payslips_missing > 0
+                    labels: {severity: warning, team: people}
+    sleep:
+      title: Back to sleep
+      story: >-
+        The video player failed during a cup final, and the pager rang at once. Moments later it said “resolved”, so
+        the engineer closed the laptop. The viewers still saw a black screen.
+      names: [player, PlayerDown, streaming]
+      edits:
+        - at: *senders
+          file: apps.yml
+          append: |2
+
+                  - alert: PlaybackStalls
+                    expr: rate(playback_stalls_total[15m]) > 3
+                    labels: {severity: warning, team: subtitles}
+        - <<: *addRoute
+          with: "    - {matchers: [team=\"subtitles\"], receiver: chat}\n\ninhibit_rules:"
+    taxis:
+      title: No taxi, no alert
+      story: >-
+        The taxi service failed, and its team was paged in time. Next door, another team began a planned upgrade of
+        one Prometheus. The “resolved” came at once, although no taxi was moving.
+      names: [taxis, TaxisDown, mobility]
+      edits:
+        - at: *senders
+          file: apps.yml
+          append: |2
+
+                  - alert: RidesUnassigned
+                    expr: rides_unassigned > 50
+                    labels: {severity: warning, team: mobility}
+    freeze:
+      title: After the freeze
+      story: >-
+        The change freeze ended in January, and everybody deployed on the same day. That night, the ledger failed
+        without a sound. The first repair that comes to mind will not be enough.
+      names: [ledger, LedgerDown, banking]
+      edits:
+        - at: *senders
+          file: apps.yml
+          append: |2
+
+                  - alert: BooksUnbalanced
+                    expr: abs(books_balance) > 0
+                    labels: {severity: warning, team: audit}
+        - <<: *addRoute
+          with: "    - {matchers: [team=\"audit\"], receiver: chat}\n\ninhibit_rules:"
+    moving:
+      title: Moving day
+      story: >-
+        The energy team left its old data centre in one long weekend. Many hands changed many things, and nobody
+        tested an alert. The first outage of the smart meters did that for them.
+      names: [meters, MetersDown, energy]
+      edits:
+        - at: *senders
+          file: apps.yml
+          append: |2
+
+                  - alert: ReadingsLate
+                    expr: readings_overdue > 200
+                    labels: {severity: warning, team: energy}
+    trust:
+      title: Nobody trusts the pager
+      story: >-
+        The library has had three administrators in two years, and each left some rules behind. Its pager now says
+        things that nobody believes. The exams begin next week.
+      names: [library, LibraryDown, campus]
+      edits:
+        - at: *senders
+          file: apps.yml
+          append: |2
+
+                  - alert: LoansOverdue
+                    expr: loans_overdue > 3000
+                    labels: {severity: warning, team: archive}
+        - <<: *addRoute
+          with: "    - {matchers: [team=\"archive\"], receiver: chat}\n\ninhibit_rules:"
 
   questions:
     - id: where
@@ -185,15 +416,14 @@ incidents:
       points: 0
       headless: skip
       answer: {id: second, ask: "And where was the other fault?", choices: *places, one_of: *anyPlace}
-    - id: machine
-      title: The machine with the cause
+    - id: evidence
+      title: The evidence
       points: 0
       headless: skip
       answer:
-        id: machine
-        ask: And on which machine?
-        choices: {mon-1: Only on mon-1, mon-2: Only on mon-2, both: "On both, or between them"}
-        one_of: [mon-1, mon-2, both]
+        id: evidence
+        ask: Which setting, log line or metric shows the cause? Only your first answer counts.
+        line: true
 
   variants:
     balancer:
@@ -274,9 +504,9 @@ incidents:
         - start: prometheus-1
     twice:
       name: Paged twice
-      title: “{{shop}} failed once, and we were paged twice.”
+      title: “{{shop}} failed once, and we were paged more than once.”
       text: >-
-        The team {{sales}} wants one page for one outage. Find the cause in the files, flags, servers or links, and
+        The {{sales}} team wants one page for one outage. Find the cause in the files, flags, servers or links, and
         repair it. To watch the outage, or to test your repair, {{do play incident}}. Times are shortened: a page is
         due within 14 s.
       outage: *plainOutage
@@ -284,7 +514,7 @@ incidents:
       name: Paged twice
       title: “The pager rang, said resolved, and rang again.”
       text: >-
-        In the middle of the outage, {{shop}} answered for 3 s. The team {{sales}} wants one page all the same. Find
+        In the middle of the outage, {{shop}} answered for 3 s. The {{sales}} team wants one page all the same. Find
         the cause in the files, flags, servers or links, and repair it. To watch the outage, or to test your repair,
         {{do play incident}}. Times are shortened: a page is due within 14 s.
       outage: [{stop: shop}, {wait: 10s}, {start: shop}, {wait: 3s}, {stop: shop}, {wait: 12s}, {start: shop}]
@@ -296,7 +526,7 @@ incidents:
       name: Resolved too early
       title: “The pager said resolved, but {{shop}} was still down.”
       text: >-
-        The team {{sales}} believed it, and went back to sleep. Find the cause in the files, flags, servers or links,
+        The {{sales}} team believed it, and went back to sleep. Find the cause in the files, flags, servers or links,
         and repair it. To watch the outage, or to test your repair, {{do play incident}}. Times are shortened: a page
         is due within 14 s.
       outage: [{stop: shop}, {wait: 25s}, {start: shop}]
@@ -323,7 +553,7 @@ incidents:
       name: Paged in a silence
       title: “We had silenced {{shop}}, and were paged anyway.”
       text: >-
-        Before a deployment, the team {{sales}} silences its alert for 12 s on {{alertmanager-1}}. It wants a page
+        Before a deployment, the {{sales}} team silences its alert for 12 s on {{alertmanager-1}}. It wants a page
         only if the deployment takes longer. Find the cause in the files, flags, servers or links, and repair it. To
         watch the outage, or to test your repair, {{do play incident}}. Times are shortened: a page is due within 14
         s.

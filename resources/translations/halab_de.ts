@@ -14137,14 +14137,6 @@ hochverfügbar</translation>
         <translation>In einem Klon der Quellen starte stattdessen `./run.sh`.</translation>
     </message>
     <message>
-        <source>Look with `!amtool`, `!promtool`, `!curl`, `log NODE` and `show NODE`. `| grep` and `| less` work. `solve` gives up. `board` lists all incidents.</source>
-        <translation>Sieh nach mit `!amtool`, `!promtool`, `!curl`, `log NODE` und `show NODE`. `| grep` und `| less` funktionieren. `solve` gibt auf. `board` listet alle Vorfälle auf.</translation>
-    </message>
-    <message>
-        <source>Type the number of a tile, from 1 to %1. `board` lists them.</source>
-        <translation>Tippe die Nummer einer Kachel, von 1 bis %1. `board` listet sie auf.</translation>
-    </message>
-    <message>
         <source>This leaves the current incident unsolved.</source>
         <translation>Der laufende Vorfall bleibt dann ungelöst.</translation>
     </message>
@@ -14155,10 +14147,6 @@ hochverfügbar</translation>
     <message>
         <source>`take` opens the next incident, and `quit` leaves.</source>
         <translation>`take` öffnet den nächsten Vorfall, und `quit` beendet.</translation>
-    </message>
-    <message>
-        <source>An open tile shows only the complaint. `take NUMBER` opens it.</source>
-        <translation>Eine offene Kachel zeigt nur die Beschwerde. `take NUMBER` öffnet sie.</translation>
     </message>
     <message>
         <source>PAGER  %1: %2</source>
@@ -14187,20 +14175,12 @@ hochverfügbar</translation>
         <translation>%1 von %2 gelöst</translation>
     </message>
     <message>
-        <source>The same outage, on freshly started servers</source>
-        <translation>Derselbe Ausfall, auf frisch gestarteten Servern</translation>
-    </message>
-    <message>
         <source>The lab repeats the outage. A change ends the try.</source>
         <translation>Das Lab wiederholt den Ausfall. Eine Änderung beendet den Versuch.</translation>
     </message>
     <message>
         <source>You named it: **%1**.</source>
         <translation>Du hast sie benannt: **%1**.</translation>
-    </message>
-    <message>
-        <source>You said: %1. The cause was: **%2**. Its tile stays open.</source>
-        <translation>Deine Antwort: %1. Die Ursache war: **%2**. Ihre Kachel bleibt offen.</translation>
     </message>
     <message>
         <source>expire the silence</source>
@@ -14213,10 +14193,6 @@ hochverfügbar</translation>
     <message>
         <source>Solved: %1</source>
         <translation>Gelöst: %1</translation>
-    </message>
-    <message>
-        <source>Repaired, but not named: %1</source>
-        <translation>Repariert, aber nicht benannt: %1</translation>
     </message>
     <message>
         <source>The cause: %1</source>
@@ -14797,6 +14773,94 @@ hochverfügbar</translation>
     <message>
         <source>1 notification, %1 after the alert</source>
         <translation>1 Benachrichtigung, %1 nach dem Alarm</translation>
+    </message>
+    <message>
+        <source>Look with `!amtool`, `!promtool`, `!curl`, `log NODE` and `show NODE`. `| grep` and `| less` work. `solve` gives up. `board` lists all cases.</source>
+        <translation>Sieh nach mit `!amtool`, `!promtool`, `!curl`, `log NODE` und `show NODE`. `| grep` und `| less` funktionieren. `solve` gibt auf. `board` listet alle Fälle auf.</translation>
+    </message>
+    <message>
+        <source>The lab asks for the evidence after a working repair and the first question.</source>
+        <translation>Das Lab fragt nach dem Beleg, wenn die Reparatur wirkt und die erste Frage beantwortet ist.</translation>
+    </message>
+    <message>
+        <source>No line has all these words.</source>
+        <translation>Keine Zeile enthält alle diese Wörter.</translation>
+    </message>
+    <message>
+        <source>%1 lines match. Add a word, or `!WORD` to leave lines out.</source>
+        <translation>%1 Zeilen passen. Füge ein Wort hinzu, oder `!WORD`, um Zeilen auszulassen.</translation>
+    </message>
+    <message>
+        <source>Type the number of the line that shows the cause, or search again.</source>
+        <translation>Tippe die Nummer der Zeile, die die Ursache zeigt, oder suche noch einmal.</translation>
+    </message>
+    <message>
+        <source>Search with `evidence WORD …`, and then type the number of a line.</source>
+        <translation>Suche mit `evidence WORD …`, und tippe dann die Nummer einer Zeile.</translation>
+    </message>
+    <message>
+        <source>Type the number of a case that `board` lists, or `take incident NUMBER`.</source>
+        <translation>Tippe die Nummer eines Falls, den `board` auflistet, oder `take incident NUMBER`.</translation>
+    </message>
+    <message>
+        <source>`take 3` opens case 3, and `take incident 4817` opens that incident.</source>
+        <translation>`take 3` öffnet Fall 3, und `take incident 4817` öffnet diesen Vorfall.</translation>
+    </message>
+    <message>
+        <source>You can choose among the files, flags, silences, logs and metrics as they were before your repair.</source>
+        <translation>Zur Wahl stehen die Dateien, Flags, Silences, Logs und Metriken, wie sie vor deiner Reparatur waren.</translation>
+    </message>
+    <message>
+        <source>after a failed attempt</source>
+        <translation>nach einem Fehlversuch</translation>
+    </message>
+    <message>
+        <source>Solved variants: %1 of %2</source>
+        <translation>Gelöste Varianten: %1 von %2</translation>
+    </message>
+    <message>
+        <source>You said: %1. The cause was: **%2**.</source>
+        <translation>Du hast gesagt: %1. Die Ursache war: **%2**.</translation>
+    </message>
+    <message>
+        <source>Your evidence shows it:</source>
+        <translation>Dein Beleg zeigt es:</translation>
+    </message>
+    <message>
+        <source>This line does not show the cause:</source>
+        <translation>Diese Zeile zeigt die Ursache nicht:</translation>
+    </message>
+    <message>
+        <source>This one does:</source>
+        <translation>Diese zeigt sie:</translation>
+    </message>
+    <message>
+        <source>Repaired, but not solved: %1</source>
+        <translation>Repariert, aber nicht gelöst: %1</translation>
+    </message>
+    <message>
+        <source>Outage %1 did not page within %2.</source>
+        <translation>Ausfall %1 hat nicht binnen %2 alarmiert.</translation>
+    </message>
+    <message>
+        <source>The pager said “resolved” while %1 was still down.</source>
+        <translation>Der Pager meldete „resolved“, während %1 noch ausgefallen war.</translation>
+    </message>
+    <message>
+        <source>Outage %1 paged again after %2. The team wants no second page within %3.</source>
+        <translation>Ausfall %1 hat nach %2 erneut alarmiert. Das Team will binnen %3 keinen zweiten Alarm.</translation>
+    </message>
+    <message>
+        <source>An Alertmanager can hold a notification back for %1. The team waits for at most %2.</source>
+        <translation>Ein Alertmanager kann eine Benachrichtigung %1 lang zurückhalten. Das Team wartet höchstens %2.</translation>
+    </message>
+    <message>
+        <source>The pager rang %1 after %2 was back.</source>
+        <translation>Der Pager klingelte %1, nachdem %2 wieder lief.</translation>
+    </message>
+    <message>
+        <source>%1 was back for %2, but the pager had not said “resolved”.</source>
+        <translation>%1 lief seit %2 wieder, aber der Pager hatte kein „resolved“ gemeldet.</translation>
     </message>
 </context>
 <context>
@@ -16185,8 +16249,12 @@ HA Lab hat keine Schrift, die sie drucken kann. Ein Bericht als Webseite behält
         <translation>−%1  Tipps</translation>
     </message>
     <message>
-        <source>−%1  the cause was not named</source>
-        <translation>−%1  die Ursache wurde nicht benannt</translation>
+        <source>−%1  an earlier attempt has shown you this cause</source>
+        <translation>−%1  ein früherer Versuch hat dir diese Ursache gezeigt</translation>
+    </message>
+    <message>
+        <source>−%1  a wrong place or wrong evidence</source>
+        <translation>−%1  ein falscher Ort oder ein falscher Beleg</translation>
     </message>
 </context>
 <context>
@@ -19501,6 +19569,37 @@ Ziehen Sie dann vom Punkt eines Prometheus zu einem Alertmanager.</translation>
     </message>
 </context>
 <context>
+    <name>halab::app::EvidencePicker</name>
+    <message>
+        <source>This line shows the cause</source>
+        <translation>Diese Zeile zeigt die Ursache</translation>
+    </message>
+    <message>
+        <source>Words of the line</source>
+        <translation>Wörter der Zeile</translation>
+    </message>
+    <message>
+        <source>Words of the line, such as: alertmanager-1 log error</source>
+        <translation>Wörter der Zeile, etwa: alertmanager-1 log error</translation>
+    </message>
+    <message>
+        <source>Matching lines</source>
+        <translation>Passende Zeilen</translation>
+    </message>
+    <message>
+        <source>Back to the servers</source>
+        <translation>Zurück zu den Servern</translation>
+    </message>
+    <message>
+        <source>No line matches the filter.</source>
+        <translation>Keine Zeile passt zum Filter.</translation>
+    </message>
+    <message>
+        <source>Select a line.</source>
+        <translation>Wähle eine Zeile.</translation>
+    </message>
+</context>
+<context>
     <name>halab::app::ExerciseRow</name>
     <message>
         <source>Builds on: %1</source>
@@ -20882,8 +20981,8 @@ Ziehen Sie dann vom Punkt eines Prometheus zu einem Alertmanager.</translation>
 <context>
     <name>halab::app::IncidentBoardView</name>
     <message>
-        <source>An open tile shows only the complaint. To solve it, repair its cause and name it.</source>
-        <translation>Eine offene Kachel zeigt nur die Beschwerde. Um sie zu lösen, behebe ihre Ursache und benenne sie.</translation>
+        <source>To solve a case, repair its cause and point to the evidence. Each variant of a case has another cause.</source>
+        <translation>Um einen Fall zu lösen, behebe seine Ursache und zeige den Beleg. Jede Variante eines Falls hat eine andere Ursache.</translation>
     </message>
 </context>
 <context>
@@ -20932,28 +21031,12 @@ Ziehen Sie dann vom Punkt eines Prometheus zu einem Alertmanager.</translation>
 <context>
     <name>halab::app::IncidentDebriefView</name>
     <message>
-        <source>Before</source>
-        <translation>Vorher</translation>
-    </message>
-    <message>
-        <source>After your repair</source>
-        <translation>Nach deiner Reparatur</translation>
-    </message>
-    <message>
         <source>OUR REPAIR</source>
         <translation>UNSERE REPARATUR</translation>
     </message>
     <message>
         <source>YOUR REPAIR, WHICH IS ALSO OURS</source>
         <translation>DEINE REPARATUR, DIE AUCH UNSERE IST</translation>
-    </message>
-    <message>
-        <source>YOUR REPAIR</source>
-        <translation>DEINE REPARATUR</translation>
-    </message>
-    <message>
-        <source>Show our repair</source>
-        <translation>Unsere Reparatur zeigen</translation>
     </message>
     <message>
         <source>How to prove it</source>
@@ -20997,6 +21080,14 @@ Ziehen Sie dann vom Punkt eines Prometheus zu einem Alertmanager.</translation>
     <message>
         <source>Outage: %1 s</source>
         <translation>Ausfall: %1 s</translation>
+    </message>
+    <message>
+        <source>Point to the evidence</source>
+        <translation>Den Beleg zeigen</translation>
+    </message>
+    <message>
+        <source>All cases</source>
+        <translation>Alle Fälle</translation>
     </message>
 </context>
 <context>

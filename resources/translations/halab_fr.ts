@@ -14137,14 +14137,6 @@ en haute disponibilité</translation>
         <translation>Dans un clone de ses sources, lancez plutôt `./run.sh`.</translation>
     </message>
     <message>
-        <source>Look with `!amtool`, `!promtool`, `!curl`, `log NODE` and `show NODE`. `| grep` and `| less` work. `solve` gives up. `board` lists all incidents.</source>
-        <translation>Cherchez avec `!amtool`, `!promtool`, `!curl`, `log NODE` et `show NODE`. `| grep` et `| less` fonctionnent. `solve` abandonne. `board` énumère tous les incidents.</translation>
-    </message>
-    <message>
-        <source>Type the number of a tile, from 1 to %1. `board` lists them.</source>
-        <translation>Tapez le numéro d’une case, de 1 à %1. `board` les énumère.</translation>
-    </message>
-    <message>
         <source>This leaves the current incident unsolved.</source>
         <translation>L’incident en cours restera non résolu.</translation>
     </message>
@@ -14155,10 +14147,6 @@ en haute disponibilité</translation>
     <message>
         <source>`take` opens the next incident, and `quit` leaves.</source>
         <translation>`take` ouvre l’incident suivant, et `quit` quitte.</translation>
-    </message>
-    <message>
-        <source>An open tile shows only the complaint. `take NUMBER` opens it.</source>
-        <translation>Une case non résolue ne montre que la plainte. `take NUMBER` l’ouvre.</translation>
     </message>
     <message>
         <source>PAGER  %1: %2</source>
@@ -14187,20 +14175,12 @@ en haute disponibilité</translation>
         <translation>%1 sur %2 résolus</translation>
     </message>
     <message>
-        <source>The same outage, on freshly started servers</source>
-        <translation>La même panne, sur des serveurs tout juste démarrés</translation>
-    </message>
-    <message>
         <source>The lab repeats the outage. A change ends the try.</source>
         <translation>Le lab répète la panne. Une modification met fin à l’essai.</translation>
     </message>
     <message>
         <source>You named it: **%1**.</source>
         <translation>Vous l’avez nommée : **%1**.</translation>
-    </message>
-    <message>
-        <source>You said: %1. The cause was: **%2**. Its tile stays open.</source>
-        <translation>Votre réponse : %1. La cause était : **%2**. Sa case reste non résolue.</translation>
     </message>
     <message>
         <source>expire the silence</source>
@@ -14213,10 +14193,6 @@ en haute disponibilité</translation>
     <message>
         <source>Solved: %1</source>
         <translation>Résolu : %1</translation>
-    </message>
-    <message>
-        <source>Repaired, but not named: %1</source>
-        <translation>Réparé, mais pas nommé : %1</translation>
     </message>
     <message>
         <source>The cause: %1</source>
@@ -14797,6 +14773,94 @@ en haute disponibilité</translation>
     <message>
         <source>1 notification, %1 after the alert</source>
         <translation>1 notification, %1 après l&apos;alerte</translation>
+    </message>
+    <message>
+        <source>Look with `!amtool`, `!promtool`, `!curl`, `log NODE` and `show NODE`. `| grep` and `| less` work. `solve` gives up. `board` lists all cases.</source>
+        <translation>Cherchez avec `!amtool`, `!promtool`, `!curl`, `log NODE` et `show NODE`. `| grep` et `| less` fonctionnent. `solve` abandonne. `board` énumère tous les cas.</translation>
+    </message>
+    <message>
+        <source>The lab asks for the evidence after a working repair and the first question.</source>
+        <translation>Le lab demande la preuve après une réparation qui fonctionne et la première question.</translation>
+    </message>
+    <message>
+        <source>No line has all these words.</source>
+        <translation>Aucune ligne ne contient tous ces mots.</translation>
+    </message>
+    <message>
+        <source>%1 lines match. Add a word, or `!WORD` to leave lines out.</source>
+        <translation>%1 lignes correspondent. Ajoutez un mot, ou `!WORD` pour écarter des lignes.</translation>
+    </message>
+    <message>
+        <source>Type the number of the line that shows the cause, or search again.</source>
+        <translation>Tapez le numéro de la ligne qui montre la cause, ou cherchez de nouveau.</translation>
+    </message>
+    <message>
+        <source>Search with `evidence WORD …`, and then type the number of a line.</source>
+        <translation>Cherchez avec `evidence WORD …`, puis tapez le numéro d’une ligne.</translation>
+    </message>
+    <message>
+        <source>Type the number of a case that `board` lists, or `take incident NUMBER`.</source>
+        <translation>Tapez le numéro d’un cas que `board` affiche, ou `take incident NUMBER`.</translation>
+    </message>
+    <message>
+        <source>`take 3` opens case 3, and `take incident 4817` opens that incident.</source>
+        <translation>`take 3` ouvre le cas 3, et `take incident 4817` ouvre cet incident.</translation>
+    </message>
+    <message>
+        <source>You can choose among the files, flags, silences, logs and metrics as they were before your repair.</source>
+        <translation>Vous pouvez choisir parmi les fichiers, options, silences, journaux et métriques tels qu’ils étaient avant votre réparation.</translation>
+    </message>
+    <message>
+        <source>after a failed attempt</source>
+        <translation>après une tentative manquée</translation>
+    </message>
+    <message>
+        <source>Solved variants: %1 of %2</source>
+        <translation>Variantes résolues&#xa0;: %1 sur %2</translation>
+    </message>
+    <message>
+        <source>You said: %1. The cause was: **%2**.</source>
+        <translation>Vous avez dit&#xa0;: %1. La cause était&#xa0;: **%2**.</translation>
+    </message>
+    <message>
+        <source>Your evidence shows it:</source>
+        <translation>Votre preuve le montre&#xa0;:</translation>
+    </message>
+    <message>
+        <source>This line does not show the cause:</source>
+        <translation>Cette ligne ne montre pas la cause&#xa0;:</translation>
+    </message>
+    <message>
+        <source>This one does:</source>
+        <translation>Celle-ci la montre&#xa0;:</translation>
+    </message>
+    <message>
+        <source>Repaired, but not solved: %1</source>
+        <translation>Réparé, mais pas résolu&#xa0;: %1</translation>
+    </message>
+    <message>
+        <source>Outage %1 did not page within %2.</source>
+        <translation>La panne %1 n’a pas alerté dans un délai de %2.</translation>
+    </message>
+    <message>
+        <source>The pager said “resolved” while %1 was still down.</source>
+        <translation>Le pager a annoncé «&#xa0;resolved&#xa0;» alors que %1 était encore en panne.</translation>
+    </message>
+    <message>
+        <source>Outage %1 paged again after %2. The team wants no second page within %3.</source>
+        <translation>La panne %1 a de nouveau alerté après %2. L’équipe ne veut pas de seconde alerte avant %3.</translation>
+    </message>
+    <message>
+        <source>An Alertmanager can hold a notification back for %1. The team waits for at most %2.</source>
+        <translation>Un Alertmanager peut retenir une notification pendant %1. L’équipe attend au plus %2.</translation>
+    </message>
+    <message>
+        <source>The pager rang %1 after %2 was back.</source>
+        <translation>Le pager a sonné %1 après le retour de %2.</translation>
+    </message>
+    <message>
+        <source>%1 was back for %2, but the pager had not said “resolved”.</source>
+        <translation>%1 était de retour depuis %2, mais le pager n’avait pas annoncé «&#xa0;resolved&#xa0;».</translation>
     </message>
 </context>
 <context>
@@ -16185,8 +16249,12 @@ HA Lab n&apos;a pas de police capable de les imprimer. Un rapport sous forme de 
         <translation>−%1  indices</translation>
     </message>
     <message>
-        <source>−%1  the cause was not named</source>
-        <translation>−%1  la cause n’a pas été nommée</translation>
+        <source>−%1  an earlier attempt has shown you this cause</source>
+        <translation>−%1  une tentative précédente vous a montré cette cause</translation>
+    </message>
+    <message>
+        <source>−%1  a wrong place or wrong evidence</source>
+        <translation>−%1  un mauvais emplacement ou une mauvaise preuve</translation>
     </message>
 </context>
 <context>
@@ -19501,6 +19569,37 @@ Faites ensuite glisser le point d’un Prometheus vers un Alertmanager.</transla
     </message>
 </context>
 <context>
+    <name>halab::app::EvidencePicker</name>
+    <message>
+        <source>This line shows the cause</source>
+        <translation>Cette ligne montre la cause</translation>
+    </message>
+    <message>
+        <source>Words of the line</source>
+        <translation>Mots de la ligne</translation>
+    </message>
+    <message>
+        <source>Words of the line, such as: alertmanager-1 log error</source>
+        <translation>Mots de la ligne, par exemple&#xa0;: alertmanager-1 log error</translation>
+    </message>
+    <message>
+        <source>Matching lines</source>
+        <translation>Lignes correspondantes</translation>
+    </message>
+    <message>
+        <source>Back to the servers</source>
+        <translation>Retour aux serveurs</translation>
+    </message>
+    <message>
+        <source>No line matches the filter.</source>
+        <translation>Aucune ligne ne correspond au filtre.</translation>
+    </message>
+    <message>
+        <source>Select a line.</source>
+        <translation>Sélectionnez une ligne.</translation>
+    </message>
+</context>
+<context>
     <name>halab::app::ExerciseRow</name>
     <message>
         <source>Builds on: %1</source>
@@ -20882,8 +20981,8 @@ Faites ensuite glisser le point d’un Prometheus vers un Alertmanager.</transla
 <context>
     <name>halab::app::IncidentBoardView</name>
     <message>
-        <source>An open tile shows only the complaint. To solve it, repair its cause and name it.</source>
-        <translation>Une case non résolue ne montre que la plainte. Pour la résoudre, réparez sa cause et nommez-la.</translation>
+        <source>To solve a case, repair its cause and point to the evidence. Each variant of a case has another cause.</source>
+        <translation>Pour résoudre un cas, réparez sa cause et montrez la preuve. Chaque variante d’un cas a une autre cause.</translation>
     </message>
 </context>
 <context>
@@ -20932,28 +21031,12 @@ Faites ensuite glisser le point d’un Prometheus vers un Alertmanager.</transla
 <context>
     <name>halab::app::IncidentDebriefView</name>
     <message>
-        <source>Before</source>
-        <translation>Avant</translation>
-    </message>
-    <message>
-        <source>After your repair</source>
-        <translation>Après réparation</translation>
-    </message>
-    <message>
         <source>OUR REPAIR</source>
         <translation>NOTRE RÉPARATION</translation>
     </message>
     <message>
         <source>YOUR REPAIR, WHICH IS ALSO OURS</source>
         <translation>VOTRE RÉPARATION, QUI EST AUSSI LA NÔTRE</translation>
-    </message>
-    <message>
-        <source>YOUR REPAIR</source>
-        <translation>VOTRE RÉPARATION</translation>
-    </message>
-    <message>
-        <source>Show our repair</source>
-        <translation>Voir notre réparation</translation>
     </message>
     <message>
         <source>How to prove it</source>
@@ -20997,6 +21080,14 @@ Faites ensuite glisser le point d’un Prometheus vers un Alertmanager.</transla
     <message>
         <source>Outage: %1 s</source>
         <translation>Panne : %1 s</translation>
+    </message>
+    <message>
+        <source>Point to the evidence</source>
+        <translation>Montrer la preuve</translation>
+    </message>
+    <message>
+        <source>All cases</source>
+        <translation>Tous les cas</translation>
     </message>
 </context>
 <context>

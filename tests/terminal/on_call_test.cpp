@@ -53,8 +53,17 @@ private Q_SLOTS:
         QVERIFY(lesson.type("yes").contains("Look at the delivery"));
         lesson.type("heal alertmanager-1 alertmanager-2");
         QVERIFY2(lesson.type("play", 30s).contains("Where was the cause?"), lesson.transcriptEnd().constData());
-        QVERIFY(!lesson.type("A firewall").contains("✔"));
-        const auto debrief = lesson.type("On both, or between them");
+        QVERIFY(lesson.type("evidence members").contains("after a working repair"));
+        const auto question = lesson.type("A firewall");
+        QVERIFY2(
+            question.contains("Which setting, log line or metric") && !question.contains("✔"), qPrintable(question));
+        QVERIFY(lesson.type("1").contains("Search with"));
+        QVERIFY(lesson.type("evidence nonsense").contains("No line has"));
+        QVERIFY(lesson.type("evidence metrics").contains("lines match"));
+        QVERIFY(lesson.type("evidence cluster_members")
+                    .contains("2 alertmanager-2 metrics: alertmanager_cluster_members 1"));
+        QVERIFY(lesson.type("3").contains("Search with"));
+        const auto debrief = lesson.type("2");
         for (const char* text : {"Solved: A firewall blocked", "Before: 2 pages", "After your repair: 1 page",
                  "Our repair", "alertmanager_cluster_members < 2", "95 of 100"})
             QVERIFY2(debrief.contains(text), lesson.transcriptEnd().constData());
@@ -63,23 +72,43 @@ private Q_SLOTS:
         QVERIFY(lesson.type("get alertmanager-1 /metrics").contains("alertmanager_cluster_members 2"));
         QVERIFY(lesson.type("replay").contains("What happened 2 notifications"));
         const auto board = lesson.type("board");
-        QVERIFY2(board.contains("Gossip blocked (") && board.contains("1 hint") && !board.contains("Wrong port"),
+        QVERIFY2(board.contains("Gossip blocked: ") && board.contains("1 hint") && !board.contains("Wrong port"),
             lesson.transcriptEnd().constData());
-        QVERIFY(lesson.type("take 999").contains("Type the number of a tile"));
-        lesson.type("take " + std::to_string(halab::test::onCallCauses().size()), 1min);
+        QVERIFY(lesson.type("take 999").contains("Type the number of a case"));
+        lesson.type("take incident 5", 1min);
+        QCOMPARE(lesson.session().exercise().seed, 5);
+        lesson.type("take 15");
+        lesson.type("yes", 1min);
         QCOMPARE(lesson.session().exercise().incident->cause.level, 3);
         QVERIFY2(lesson.textSince().contains("More than one thing is wrong"), lesson.transcriptEnd().constData());
     }
 
-    static void aBlindRepairSolvesNoTile()
+    static void aBlindRepairSolvesNothingAndStillCountsInARetake()
     {
         TypedLesson lesson(incident("gossip-blocked", "guessing"));
-        lesson.type("heal alertmanager-1 alertmanager-2");
-        lesson.type("play", 30s);
-        lesson.type("A silence");
-        const auto debrief = lesson.type("Only on mon-1");
-        QVERIFY2(debrief.contains("Repaired, but not named") && debrief.contains("50 of 100"), qPrintable(debrief));
+        const auto repairAndPointTo = [&](const std::string& words) {
+            lesson.type("heal alertmanager-1 alertmanager-2");
+            lesson.type("play", 30s);
+            lesson.type("A firewall");
+            lesson.type("evidence " + words);
+            return lesson.type("1");
+        };
+        const auto retake = [&] {
+            lesson.type("take incident " + std::to_string(lesson.session().exercise().seed), 1min);
+        };
+        lesson.type("hint");
+        lesson.type("yes");
+        retake();
+        lesson.type("yes", 1min);
+        const auto debrief = repairAndPointTo("group_wait");
+        for (const char* text : {"Repaired, but not solved", "This one does", "45 of 100"})
+            QVERIFY2(debrief.contains(text), qPrintable(debrief));
         QVERIFY(halab::app::LabProgress::load("guessing").solvedCauses.isEmpty());
+
+        retake();
+        const auto second = repairAndPointTo("cluster_members");
+        QVERIFY2(second.contains("Solved") && second.contains("45 of 100"), qPrintable(second));
+        QVERIFY2(lesson.type("board").contains("1 hint, after a failed attempt"), lesson.transcriptEnd().constData());
     }
 
     static void causesOfRelease15StaySolved()
@@ -87,9 +116,8 @@ private Q_SLOTS:
         halab::app::userSettings().setValue("progress/released/causes", QStringList{"pager-port=2"});
         const auto board = halab::app::loadIncidentBoard(halab::test::onCallFolder(), "released");
         QVERIFY(board.heading.starts_with("1 of "));
-        const auto tile =
-            std::ranges::find(board.levels.front().tiles, "pager-port", &halab::app::IncidentTile::causeId);
-        QCOMPARE(tile->title + ": " + tile->result, "Wrong port: 2 hints");
+        const auto& tile = board.levels.front().tiles.at(1);
+        QCOMPARE(tile.title + ". " + halab::joined(tile.results), "The new rota. Wrong port: 2 hints");
     }
 
     static void givingUpSolvesNothing()

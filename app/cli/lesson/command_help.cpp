@@ -84,7 +84,7 @@ std::vector<std::string> describeStepCommands(
         notes.push_back(formatText(I18n::tr("`chart` draws: %1"), {joined(step.charts, "; ", &lab::StepChart::title)}));
     if (guide.incident)
         notes.push_back(I18n::tr("Look with `!amtool`, `!promtool`, `!curl`, `log NODE` and `show NODE`. `| grep` and "
-                                 "`| less` work. `solve` gives up. `board` lists all incidents."));
+                                 "`| less` work. `solve` gives up. `board` lists all cases."));
     if (step.moves && !textNamesAction(text, "faults"))
         notes.push_back(I18n::tr("`faults` lists what you can do."));
     if (!lab::findTextActions(text).empty() || step.moves || step.kind.hidesCause)

@@ -1,11 +1,14 @@
 // The commands of TerminalLesson that only a lab with incidents has.
 
 #include "base/i18n.h"
+#include "base/text.h"
 #include "cli/lesson/incident_printing.h"
 #include "cli/lesson/terminal_lesson.h"
 #include "common/incident_texts.h"
+#include "common/line_filter.h"
 #include "common/progress/incident_board.h"
 #include "common/progress/incident_choice.h"
+#include "exercise/incident_report.h"
 #include "lab/runner/runner.h"
 
 namespace halab::app {
@@ -19,12 +22,14 @@ void TerminalLesson::addIncidentCommands()
             .scope = [](const lab::Exercise& exercise) { return exercise.incident != nullptr; },
             .run = run});
     };
-    add("board", "", "Lists a tile for each cause, with your results.", [this](const CommandCall&) {
+    add("board", "", "Lists the cases, with your results.", [this](const CommandCall&) {
         printIncidentBoard(m_page, loadIncidentBoard(m_options.labFolder, m_progressId));
         return CommandResponse();
     });
-    add("take", "[NUMBER]", "Opens the next incident, or one for this tile of the board.",
+    add("take", "[CASE | incident NUMBER]", "Opens the next incident, one of this case, or the one with this number.",
         [this](const CommandCall& call) { return takeIncident(call.text); });
+    add("evidence", "WORD …", "Lists the lines with all these words, once the lab asks for the evidence.",
+        [this](const CommandCall& call) { return searchEvidence(call.text); });
     add("replay", "", "Shows what happened in the incident, once it is over.",
         [this](const CommandCall& call) -> CommandResponse {
             if (!call.session.runner().isFinished())
@@ -34,22 +39,53 @@ void TerminalLesson::addIncidentCommands()
         });
 }
 
-CommandResponse TerminalLesson::takeIncident(const std::string& tile)
+CommandResponse TerminalLesson::searchEvidence(const std::string& words)
+{
+    constexpr std::size_t listedMax = 9;
+    const auto report = session().snapshot().guide.incident.value_or(lab::IncidentView()).report;
+    m_evidenceMatches.clear();
+    if (report->evidencePrompt.empty())
+        return rejectCommand(I18n::tr("The lab asks for the evidence after a working repair and the first question."));
+    for (const auto& line : *report->evidenceLines)
+        if (matchesLineFilter(QString::fromStdString(line), QString::fromStdString(words)))
+            m_evidenceMatches.push_back(line);
+    const auto count = m_evidenceMatches.size();
+    if (count == 0)
+        return rejectCommand(I18n::tr("No line has all these words."));
+    m_evidenceMatches.resize(std::min(count, listedMax));
+    for (std::size_t i = 0; i < m_evidenceMatches.size(); ++i)
+        m_page.response(std::to_string(i + 1) + "  " + m_evidenceMatches[i]);
+    if (count > listedMax)
+        m_page.text(formatText(
+            I18n::tr("%1 lines match. Add a word, or `!WORD` to leave lines out."), {std::to_string(count)}));
+    m_page.text(I18n::tr("Type the number of the line that shows the cause, or search again."), LessonPage::Tone::Dim);
+    return {};
+}
+
+CommandResponse TerminalLesson::chooseEvidence(const std::string& number) const
+{
+    const auto index = QString::fromStdString(number).toULongLong() - 1;
+    if (index >= m_evidenceMatches.size())
+        return rejectCommand(I18n::tr("Search with `evidence WORD …`, and then type the number of a line."));
+    session().answer(lab::Incident::evidenceQuestion, m_evidenceMatches[index]);
+    return {};
+}
+
+CommandResponse TerminalLesson::takeIncident(const std::string& choice)
 {
     auto options = m_options;
     options.resume = {};
-    options.seed = 0;
-    int count = 0;
-    for (const auto& level : loadIncidentBoard(options.labFolder, m_progressId).levels)
-        for (const auto& one : level.tiles)
-            if (std::to_string(++count) == tile)
-                options.seed = drawIncidentNumber(options.labFolder, one.causeId);
-    if (!tile.empty() && options.seed == 0)
-        return rejectCommand(formatText(
-            I18n::tr("Type the number of a tile, from 1 to %1. `board` lists them."), {std::to_string(count)}));
+    const auto [word, rest] = splitFirstWord(choice);
+    const auto parse = [](const auto& text) { return QString::fromStdString(std::string(text)).toUInt(); };
+    options.seed = word == "incident" ? parse(rest)
+        : choice.empty()              ? 0
+                                      : drawIncidentNumber(options.labFolder, m_progressId, parse(choice) - 1);
+    if (!choice.empty() && options.seed == 0)
+        return rejectCommand(I18n::tr("Type the number of a case that `board` lists, or `take incident NUMBER`."));
     assignIncident(options, m_progressId, session().exercise().seed);
     const auto open = [this, options] {
         m_options = options;
+        m_evidenceMatches.clear();
         m_page.gap();
         m_page.heading(incidentTitle(options.seed), {});
         m_controller.open(m_options);

@@ -1,15 +1,11 @@
 #include "cli/lesson/incident_printing.h"
 
 #include "base/i18n.h"
-#include "base/text_wrap.h"
 #include "cli/cluster_text.h"
 #include "common/node_state/state_history.h"
 #include "common/node_state/story_part.h"
 #include "lab/pilot/variation_run.h"
 #include "lab/words/step_story.h"
-
-#include <algorithm>
-#include <utility>
 
 namespace halab::app {
 
@@ -50,32 +46,19 @@ void printIncidentChoices(LessonPage& page, const lab::IncidentView& incident)
 
 void printIncidentBoard(LessonPage& page, const IncidentBoard& board)
 {
-    constexpr int openTileColumns = 26;
     page.gap();
     page.heading(board.heading, {});
-    int number = 0;
     for (const auto& level : board.levels) {
-        page.gap();
         page.text(level.heading, LessonPage::Tone::Bold);
-        std::vector<std::string> open;
         for (const auto& tile : level.tiles) {
-            ++number;
-            const auto label = (number < 10 ? " " : "") + std::to_string(number);
-            if (tile.isSolved())
-                page.text(tile.title + " (" + tile.result + ')', LessonPage::Tone::Good, label + " ✔ ");
-            else
-                open.push_back(label + " ? " + tile.title);
-        }
-        std::string row;
-        const auto perRow = std::size_t(std::max(1, page.columns() / openTileColumns));
-        for (std::size_t i = 0; i < open.size(); ++i) {
-            row += padText(elideText(open[i], openTileColumns - 1), openTileColumns);
-            if ((i + 1) % perRow == 0 || i + 1 == open.size())
-                page.response(std::exchange(row, {}));
+            const auto number = std::to_string(tile.caseIndex + 1);
+            page.text(tile.title + " · " + tile.share, LessonPage::Tone::Plain,
+                (number.size() < 2 ? "  " : " ") + number + ' ');
+            for (const auto& result : tile.results)
+                page.text(result, LessonPage::Tone::Good, "    ✔ ");
         }
     }
-    page.gap();
-    page.text(I18n::tr("An open tile shows only the complaint. `take NUMBER` opens it."), LessonPage::Tone::Dim);
+    page.text(I18n::tr("`take 3` opens case 3, and `take incident 4817` opens that incident."), LessonPage::Tone::Dim);
 }
 
 } // namespace halab::app

@@ -10,7 +10,9 @@
 #include "cli/lesson/edit_command.h"
 #include "cli/lesson/terminal_lesson.h"
 #include "common/incident_texts.h"
+#include "common/progress/incident_choice.h"
 #include "exercise/exercise.h"
+#include "exercise/incident_report.h"
 #include "host/world.h"
 #include "lab/loading/loader.h"
 #include "lab/pilot/skipping_speed.h"
@@ -93,6 +95,7 @@ CommandResponse TerminalLesson::startOver()
     return confirm(I18n::tr("The exercise starts again with step 1. You keep your best score."), [this] {
         m_hasStartedOver = true;
         m_options.resume = {};
+        assignIncident(m_options, m_progressId);
         m_controller.open(m_options);
     });
 }
@@ -206,6 +209,8 @@ void TerminalLesson::addTimeCommands()
 CommandResponse TerminalLesson::answer(const std::string& text) const
 {
     const auto guide = session().snapshot().guide;
+    if (guide.incident && !guide.incident->report->evidencePrompt.empty())
+        return chooseEvidence(text);
     const auto* question = findOpenQuestion(guide);
     if (question == nullptr)
         return rejectCommand(I18n::tr("There is no open question."));

@@ -324,7 +324,7 @@ void LessonScreen::printResult(const lab::Snapshot& snapshot)
         m_printReplay();
     m_page.gap();
     m_page.markdown(guide.finishText);
-    if (const auto card = makeTakeawayCard(m_story, snapshot))
+    if (const auto card = makeTakeawayCard(m_story, snapshot); card && !guide.incident) // its debrief tells the same
         printCard(m_page, *card);
     m_page.gap();
     if (const auto score = describeScore(guide); !score.isEmpty())

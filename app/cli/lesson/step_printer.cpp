@@ -8,8 +8,10 @@
 #include "base/text.h"
 #include "cli/console/guide_commands.h"
 #include "common/guide/step_results.h"
+#include "common/incident_texts.h"
 #include "common/lab_time.h"
 #include "exercise/exercise.h"
+#include "exercise/incident_report.h"
 
 #include <algorithm>
 #include <cmath>
@@ -140,6 +142,14 @@ void StepPrinter::printChanges(const lab::Snapshot& snapshot)
     const bool isOutOfSight = m_page.rowCount() > rowsBefore && m_page.rowCount() - m_questionRow > questionDistanceMax;
     if (question != nullptr && (std::exchange(m_askedQuestion, question->id) != question->id || isOutOfSight))
         printQuestion(*question);
+    if (const auto& incident = snapshot.guide.incident; incident && !incident->report->evidencePrompt.empty() &&
+        std::exchange(m_askedQuestion, lab::Incident::evidenceQuestion) != lab::Incident::evidenceQuestion) {
+        m_page.gap();
+        m_page.text(incident->report->evidencePrompt, Tone::Bold, "? ");
+        m_page.text(evidenceSourcesText() + ' ' +
+                I18n::tr("Search with `evidence WORD …`, and then type the number of a line."),
+            Tone::Dim, "  ");
+    }
 }
 
 void StepPrinter::printCheckChange(

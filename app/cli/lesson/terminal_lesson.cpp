@@ -266,7 +266,8 @@ void TerminalLesson::update()
     if (isPaused() && (isStepShown || (m_controller.mode() == lab::LabMode::Solving && snapshot.pause.beforeStep < 0)))
         session().run(m_speed, lab::RunUntil::Nothing);
     if (!m_progressId.isEmpty() && snapshot.guide.ready && !snapshot.guide.isCluster)
-        if (m_progress.record(m_progressId, snapshot, m_hasStartedOver) && snapshot.guide.finished)
+        if (m_progress.record(m_progressId, snapshot, m_hasStartedOver) && snapshot.guide.finished &&
+            !snapshot.guide.incident)
             if (const auto card = makeTakeawayCard(m_screen.story(), snapshot))
                 saveCard(m_progressId, *card, snapshot.guide);
 }

@@ -97,8 +97,11 @@ private:
 
     // In incident_commands.cpp.
     void addIncidentCommands();
-    /// Opens an incident with the cause of this tile of the board, or a suitable one if `tile` is empty.
-    CommandResponse takeIncident(const std::string& tile);
+    CommandResponse searchEvidence(const std::string& words);
+    /// Answers with the line that has this number in the latest search.
+    CommandResponse chooseEvidence(const std::string& number) const;
+    /// Opens the incident that the arguments of `take` select.
+    CommandResponse takeIncident(const std::string& choice);
 
     Terminal m_terminal;
     QString m_progressId;
@@ -111,6 +114,7 @@ private:
     lab::SessionOptions m_options;
     Status m_status;
     std::function<void()> m_confirmedAction; ///< Set while a question waits for yes or no.
+    std::vector<std::string> m_evidenceMatches; ///< The lines that `evidence` has listed last.
     std::optional<Time> m_skipUntil; ///< The end of the running `wait`.
     double m_speed = 1;
     bool m_hasQuit = false, m_hasStartedOver = false;

@@ -101,7 +101,10 @@ QStringList describeLostPoints(const lab::GuideView& guide)
         if (!guide.incident)
             appendLostPoints(step, losses);
         else if (step.earned < step.points)
-            losses << ResultText::tr("−%1  the cause was not named").arg(step.points - step.earned);
+            losses << (guide.incident->report->outcome == lab::IncidentReport::Outcome::Solved
+                    ? ResultText::tr("−%1  an earlier attempt has shown you this cause")
+                    : ResultText::tr("−%1  a wrong place or wrong evidence"))
+                          .arg(step.points - step.earned);
     if (guide.hintCost > 0)
         losses << ResultText::tr("−%1  hints").arg(guide.hintCost);
     return losses;

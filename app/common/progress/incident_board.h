@@ -1,6 +1,6 @@
 #pragma once
 
-// The board of a lab with incidents: one tile for each cause, with the student's result. The window and the terminal
+// The board of a lab with incidents: one tile for each case, with the student's results. The window and the terminal
 // draw it.
 
 #include <QString>
@@ -11,20 +11,21 @@
 namespace halab::app {
 
 struct IncidentTile {
-    std::string causeId;
-    std::string title; ///< The name of a solved cause, or else only its complaint.
-    std::string result; ///< Such as "4 min, 1 hint". Empty until the cause is solved.
+    std::size_t caseIndex = 0; ///< Its place in IncidentCatalog::cases.
+    std::string title, story;
+    std::string share; ///< Such as "Solved variants: 1 of 4".
+    std::vector<std::string> results; ///< One for each solved variant, such as "Wrong port: 4 min, 1 hint".
 
-    bool isSolved() const { return !result.empty(); }
+    bool isSolved() const { return !results.empty(); }
 };
 
 struct IncidentBoard {
     struct Level {
-        std::string heading; ///< Its title and how many of its causes are solved.
-        std::vector<IncidentTile> tiles; ///< In a fixed order that says nothing about the causes.
+        std::string heading; ///< Its title. May be empty.
+        std::vector<IncidentTile> tiles;
     };
 
-    std::string heading; ///< Such as "9 of 51 solved".
+    std::string heading; ///< Such as "9 of 15 solved".
     std::vector<Level> levels;
 };
 

@@ -2,6 +2,7 @@
 
 #include "base/i18n.h"
 #include "common/data_folder.h"
+#include "common/progress/earlier_attempts.h"
 #include "common/progress/lab_progress.h"
 #include "host/world.h"
 #include "lab/loading/incident_catalog.h"
@@ -15,9 +16,16 @@ namespace halab::app {
 
 namespace {
 
-std::uint64_t drawNumberOfCause(const std::vector<lab::IncidentCause>& causes, const std::string& id, Host& host)
+/// Returns a random number that selects a suitable one of `candidates` among all `causes`.
+std::uint64_t drawSuitableNumber(const std::vector<lab::IncidentCause>& causes,
+    const std::vector<lab::IncidentCause>& candidates, const QString& labId, const std::string& avoided)
 {
     constexpr auto first = lab::Incident::drawnNumberMin;
+    const auto machine = makeMachineHost();
+    auto& host = machine->host();
+    const auto suitable = listSuitableCauses(
+        candidates, lab::loadCoursePlan(host.disk(), labsFolder()).value_or(lab::CoursePlan()), labId, avoided);
+    const auto& id = suitable[std::size_t(host.random().below(suitable.size()))];
     return lab::findIncidentNumber(causes, id, first + host.random().below(lab::Incident::drawnNumberMax - first));
 }
 
@@ -45,29 +53,24 @@ std::vector<std::string> listSuitableCauses(const std::vector<lab::IncidentCause
 
 void assignIncident(lab::SessionOptions& options, const QString& labId, std::uint64_t previousNumber)
 {
-    const auto machine = makeMachineHost();
-    const auto& disk = machine->host().disk();
-    if (options.seed != 0)
-        return;
-    const auto catalog = lab::loadIncidentCatalog(disk, options.labFolder);
+    const auto catalog = lab::loadIncidentCatalog(makeMachineHost()->host().disk(), options.labFolder);
     if (!catalog)
         return;
-    options.seed = options.resume.seed;
-    if (options.seed != 0)
-        return;
     const auto& causes = catalog->causes;
-    const auto suitable =
-        listSuitableCauses(causes, lab::loadCoursePlan(disk, labsFolder()).value_or(lab::CoursePlan()), labId,
-            previousNumber == 0 ? "" : lab::selectCause(causes, previousNumber).id);
-    auto& host = machine->host();
-    options.seed = drawNumberOfCause(causes, suitable[std::size_t(host.random().below(suitable.size()))], host);
+    if (options.seed == 0)
+        options.seed = options.resume.seed;
+    if (options.seed == 0)
+        options.seed = drawSuitableNumber(
+            causes, causes, labId, previousNumber == 0 ? "" : lab::selectCause(causes, previousNumber).id);
+    options.resume.earlierAttempts = loadEarlierAttempts(labId, lab::selectCause(causes, options.seed).id);
 }
 
-std::uint64_t drawIncidentNumber(const std::string& labFolder, const std::string& causeId)
+std::uint64_t drawIncidentNumber(const std::string& labFolder, const QString& labId, std::size_t caseIndex)
 {
-    const auto machine = makeMachineHost();
-    const auto catalog = lab::loadIncidentCatalog(machine->host().disk(), labFolder);
-    return catalog ? drawNumberOfCause(catalog->causes, causeId, machine->host()) : 0;
+    const auto catalog = lab::loadIncidentCatalog(makeMachineHost()->host().disk(), labFolder);
+    return catalog && caseIndex < catalog->cases.size()
+        ? drawSuitableNumber(catalog->causes, catalog->cases[caseIndex].variants, labId, {})
+        : 0;
 }
 
 std::string describeSolvedCauses(const QString& labId)

@@ -4,6 +4,7 @@
 #include "base/text.h"
 #include "common/plain_text.h"
 #include "common/progress/card_store.h"
+#include "common/progress/earlier_attempts.h"
 #include "common/progress/found_ways.h"
 #include "common/progress/saved_runs.h"
 #include "common/user_settings.h"
@@ -134,6 +135,7 @@ bool ProgressRecorder::record(const QString& labId, const lab::Snapshot& snapsho
     const RecordedState state{.labId = labId,
         .step = progress.step,
         .score = progress.score,
+        .hintCost = guide.hintCost,
         .isFinished = progress.finished,
         .hasFailed = step && step->hasFailedAttempt,
         .edits = step ? step->edits : nullptr};
@@ -153,6 +155,9 @@ bool ProgressRecorder::record(const QString& labId, const lab::Snapshot& snapsho
         progress.solvedCauses[cause] = int(std::ranges::count(guide.steps.front().hints, true, &lab::HintView::shown));
         progress.causeSeconds[cause] = int(seconds(guide.incident->report->duration));
     }
+    if (!guide.incident ||
+        !LabProgress::load(labId).solvedCauses.contains(QString::fromStdString(guide.incident->cause)))
+        noteIncidentAttempt(labId, guide);
     progress.save(labId);
     saveFoundWay(guide);
     m_failures.check(editsWritten ? syncSettings(settings) : editsWritten);

@@ -61,7 +61,7 @@ public:
 private:
     struct RecordedState {
         QString labId, step;
-        int score = 0;
+        int score = 0, hintCost = 0;
         bool isFinished = false, hasFailed = false;
         std::shared_ptr<const std::vector<lab::LabCommand>> edits;
 

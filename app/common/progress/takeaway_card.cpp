@@ -2,8 +2,10 @@
 
 #include "base/human_duration.h"
 #include "base/i18n.h"
+#include "base/text.h"
 #include "cluster/picture/columns.h"
 #include "common/node_state/story_part.h"
+#include "lab/words/incident_words.h"
 
 #include <algorithm>
 
@@ -12,6 +14,8 @@ namespace halab::app {
 namespace {
 
 using CardBlockKind = lab::StoryBlock::Kind;
+
+constexpr Duration cardLeadTime = std::chrono::milliseconds{500};
 
 /// Returns true if something has happened in `row` since `from`. An Alertmanager or a receiver always has a row,
 /// because its silence is a result, too.
@@ -25,7 +29,25 @@ bool belongsOnCard(const lab::StoryRow& row, Time from, const lab::Snapshot& sna
     return node->kind == lab::NodeKind::Alertmanager || node->kind == lab::NodeKind::Receiver;
 }
 
-TakeawayCard::Run makeCardRun(const lab::StoryBuilder& story, const lab::StoryBuilder::Step& times,
+/// Returns the rows of `period`, without the notifications from before `since`.
+TakeawayCard::Run makeCardRun(const lab::StoryBuilder& story, const lab::StoryPeriod& period, Time since,
+    const lab::StepView& step, const lab::Snapshot& snapshot)
+{
+    TakeawayCard::Run out{
+        .title = {}, .notificationCount = {}, .labStart = snapshot.startedAt, .from = period.from, .to = period.to};
+    for (auto row : story.rows(nodesInOrder(snapshot), period, period.to)) {
+        std::erase_if(row.blocks, [&](const lab::StoryBlock& block) {
+            const bool isEarlierNotification = block.kind == CardBlockKind::Received && block.from < since;
+            return isEarlierNotification || isOffTopic(block, step.topologyOptions) ||
+                !std::ranges::contains(cardBlockKinds(), block.kind, [](const auto& entry) { return entry.first; });
+        });
+        if (belongsOnCard(row, out.from, snapshot))
+            out.rows.push_back(std::move(row));
+    }
+    return out;
+}
+
+TakeawayCard::Run makeStepRun(const lab::StoryBuilder& story, const lab::StoryBuilder::Step& times,
     const lab::StepView& step, const lab::Snapshot& snapshot)
 {
     const Time since = isZero(step.countsFrom) ? times.from : step.countsFrom;
@@ -33,23 +55,36 @@ TakeawayCard::Run makeCardRun(const lab::StoryBuilder& story, const lab::StoryBu
     Time from = story.period(since, until, until).from; // may leave out what came before a long pause
     for (const auto& block : story.blocks(since, until))
         if (block.from >= since && !lab::isTick(block.kind))
-            from = std::min(from, block.from - std::chrono::milliseconds{500});
-    TakeawayCard::Run out{.title = {},
-        .notificationCount = step.topologyOptions.phone ? std::optional(0) : std::nullopt,
-        .labStart = snapshot.startedAt,
-        .from = from,
-        .to = until};
-    for (auto row : story.rows(nodesInOrder(snapshot), {.from = out.from, .to = out.to}, out.to)) {
-        std::erase_if(row.blocks, [&](const lab::StoryBlock& block) {
-            const bool isEarlierNotification = block.kind == CardBlockKind::Received && block.from < since;
-            return isEarlierNotification || isOffTopic(block, step.topologyOptions) ||
-                !std::ranges::contains(cardBlockKinds(), block.kind, [](const auto& entry) { return entry.first; });
-        });
-        if (out.notificationCount)
-            *out.notificationCount += int(std::ranges::count_if(row.blocks,
-                [](const auto& block) { return block.kind == CardBlockKind::Received && !block.isFailed; }));
-        if (belongsOnCard(row, out.from, snapshot))
-            out.rows.push_back(std::move(row));
+            from = std::min(from, block.from - cardLeadTime);
+    auto out = makeCardRun(story, {.from = from, .to = until}, since, step, snapshot);
+    if (!step.topologyOptions.phone)
+        return out;
+    out.notificationCount = 0;
+    for (const auto& row : out.rows)
+        *out.notificationCount += int(std::ranges::count_if(
+            row.blocks, [](const auto& block) { return block.kind == CardBlockKind::Received && !block.isFailed; }));
+    return out;
+}
+
+std::optional<TakeawayCard> makeIncidentCard(const lab::IncidentReport& report, const lab::Snapshot& snapshot)
+{
+    if (!report.story || !report.latestTry || report.outcome == lab::IncidentReport::Outcome::GivenUp)
+        return std::nullopt;
+    TakeawayCard out{.labTitle = snapshot.guide.title,
+        .sentence = joined(report.faults, ". ", &lab::IncidentFault::title) + '.',
+        .description = {},
+        .changedLines = lab::listRepairLines(report.ownRepair),
+        .moves = joined(report.ownRepair.commands)};
+    for (const auto& [title, outage] :
+        {std::pair{I18n::tr("Before"), report.firstOutage}, {I18n::tr("After your repair"), *report.latestTry}}) {
+        const auto length =
+            std::max(outage.length, outage.messages.empty() ? Duration() : outage.messages.back().after);
+        const lab::StoryPeriod period{.from = outage.start - cardLeadTime, .to = outage.start + length + cardLeadTime};
+        auto& run = out.runs.emplace_back(
+            makeCardRun(*report.story, period, outage.start, snapshot.guide.steps.front(), snapshot));
+        std::erase_if(
+            run.rows, [&](const lab::StoryRow& row) { return row.blocks.empty() && row.node != outage.pager; });
+        run.title = formatText(I18n::tr("%1: %2"), {title, lab::describePageCount(outage)});
     }
     return out;
 }
@@ -70,13 +105,15 @@ const std::vector<std::pair<lab::StoryBlock::Kind, std::string_view>>& cardBlock
 std::optional<TakeawayCard> makeTakeawayCard(const lab::StoryBuilder& story, const lab::Snapshot& snapshot)
 {
     const auto& guide = snapshot.guide;
+    if (guide.incident)
+        return makeIncidentCard(*guide.incident->report, snapshot);
     TakeawayCard out{.labTitle = guide.title, .sentence = guide.card.sentence, .description = guide.card.description};
     for (const auto& run : guide.card.runs) {
         const auto& step = guide.steps.at(std::size_t(run.step));
         const auto times = std::ranges::find(story.steps(), step.id, &lab::StoryBuilder::Step::id);
         if (step.state != lab::StepState::Passed || times == story.steps().end())
             return std::nullopt;
-        out.runs.push_back(makeCardRun(story, *times, step, snapshot));
+        out.runs.push_back(makeStepRun(story, *times, step, snapshot));
         out.runs.back().title = run.title;
     }
     if (out.runs.empty())

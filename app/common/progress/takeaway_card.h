@@ -26,14 +26,14 @@ struct TakeawayCard {
     std::vector<Run> runs = {};
     std::vector<lab::SceneLine> changedLines =
         {}; ///< The net change of files and flags with which the goal was reached.
-    std::string moves = {}; ///< The actions with which the goal was reached, if no file or flag has changed.
+    std::string moves = {}; ///< The actions with which the goal was reached, unless `changedLines` tells it all.
 };
 
 /// The kinds of timeline entry that a card has, with their names in a stored card.
 const std::vector<std::pair<lab::StoryBlock::Kind, std::string_view>>& cardBlockKinds();
 
 /// Returns the card of a finished lab. Returns std::nullopt if the lab has none, or if a step on it was skipped.
-/// `story` must have received all events of the run.
+/// `story` must have received all events of the run, except for an incident, whose report has its own.
 std::optional<TakeawayCard> makeTakeawayCard(const lab::StoryBuilder& story, const lab::Snapshot& snapshot);
 
 /// Returns the result of `run`, such as "1 notification, 9 s after the alert", or an empty string if it counts none.

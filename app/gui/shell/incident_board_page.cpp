@@ -49,8 +49,8 @@ IncidentBoardPage::IncidentBoardPage(QWidget* parent)
     connect(m_board->addButton("boardNumber", tr("By its number…")), &QPushButton::clicked, this, [this] {
         askForIncidentNumber(this, [this](std::uint64_t number) { Q_EMIT incidentRequested(m_lab.id, number); });
     });
-    connect(m_board, &IncidentBoardView::tileChosen, this, [this](const std::string& cause) {
-        Q_EMIT incidentRequested(m_lab.id, drawIncidentNumber(m_lab.folder.toStdString(), cause));
+    connect(m_board, &IncidentBoardView::tileChosen, this, [this](std::size_t caseIndex) {
+        Q_EMIT incidentRequested(m_lab.id, drawIncidentNumber(m_lab.folder.toStdString(), m_lab.id, caseIndex));
     });
 }
 

@@ -7,6 +7,7 @@
 #include "gui/kit/widgets/text/display_text.h"
 #include "gui/kit/widgets/text/elided_label.h"
 #include "gui/learn/course/incident_board_view.h"
+#include "gui/learn/guide/evidence_picker.h"
 #include "gui/learn/guide/guide_panel.h"
 #include "gui/learn/guide/incident_footer.h"
 #include "gui/session/lab_controller.h"
@@ -35,10 +36,7 @@ IncidentControls::IncidentControls(LabController& controller, LabPage& page)
     menu->addAction(tr("A new one"), this, [this] { openIncident(0); });
     menu->addAction(tr("By its number…"), this,
         [this] { askForIncidentNumber(this, [this](std::uint64_t number) { openIncident(number); }); });
-    menu->addAction(tr("From the board"), this, [this] {
-        showBoard();
-        m_page.panes()->showPage(QStringLiteral("picture"));
-    });
+    menu->addAction(tr("From the board"), this, &IncidentControls::showBoard);
     connect(this, &QToolButton::clicked, menu, [this, menu] { menu->popup(mapToGlobal(rect().bottomLeft())); });
     connect(page.guide(), &GuidePanel::giveUpRequested, this, [this] {
         askConfirmation(&m_page, tr("Show what happened?"), sanitizeText(giveUpIncidentText()), tr("Show it"),
@@ -48,6 +46,8 @@ IncidentControls::IncidentControls(LabController& controller, LabPage& page)
     footer->enableButtons();
     connect(footer, &IncidentFooter::nextIncidentRequested, this, [this] { openIncident(0); });
     connect(footer, &IncidentFooter::replayRequested, this, [this] { m_page.variations()->playFork(0); });
+    connect(footer, &IncidentFooter::boardRequested, this, &IncidentControls::showBoard);
+    connect(footer, &IncidentFooter::evidenceRequested, this, &IncidentControls::showPicker);
     clear();
 }
 
@@ -55,7 +55,7 @@ void IncidentControls::clear()
 {
     m_number = 0;
     m_hasEnded = false;
-    m_solvedCause.clear();
+    removePicker();
     hide();
 }
 
@@ -67,14 +67,42 @@ void IncidentControls::showGuide(const lab::GuideView& guide, const QString& lab
     if (std::exchange(m_number, guide.incident->number) != guide.incident->number)
         m_page.header()->title()->setText(sanitizeLine(guide.title + " · " + incidentTitle(m_number)));
     show();
+    updatePicker(*guide.incident->report);
     if (std::exchange(m_hasEnded, guide.finished) || !guide.finished)
         return;
     Q_EMIT ended();
     if (guide.incident->report->outcome == lab::IncidentReport::Outcome::GivenUp)
-        return m_page.variations()->playFork(0);
-    if (guide.incident->report->outcome == lab::IncidentReport::Outcome::Solved)
-        m_solvedCause = guide.incident->cause;
-    showBoard();
+        m_page.variations()->playFork(0);
+}
+
+void IncidentControls::updatePicker(const lab::IncidentReport& report)
+{
+    if (report.evidencePrompt.empty())
+        return removePicker();
+    if (m_picker != nullptr)
+        return;
+    m_picker = new EvidencePicker(report.evidenceLines, m_page.panes());
+    connect(m_picker, &EvidencePicker::closeRequested, this, [this] { m_page.showPage(QStringLiteral("picture")); });
+    connect(m_picker, &EvidencePicker::lineChosen, this, [this](const QString& line) {
+        m_controller.answerQuestion(QLatin1String(lab::Incident::evidenceQuestion), line);
+    });
+    showPicker();
+}
+
+void IncidentControls::showPicker()
+{
+    m_page.panes()->setCover(m_picker);
+    m_page.panes()->showPage(QStringLiteral("picture"));
+    m_picker->setFocus(Qt::OtherFocusReason);
+}
+
+void IncidentControls::removePicker()
+{
+    if (m_picker == nullptr)
+        return;
+    if (!m_picker->isHidden())
+        m_page.panes()->setCover(nullptr);
+    std::exchange(m_picker, nullptr)->deleteLater();
 }
 
 void IncidentControls::showBoard()
@@ -83,13 +111,14 @@ void IncidentControls::showBoard()
         m_board = new IncidentBoardView(m_page.panes());
         connect(m_board->addButton("boardClose", tr("Back to the servers")), &QPushButton::clicked, this,
             [this] { m_page.showPage(QStringLiteral("picture")); });
-        connect(m_board, &IncidentBoardView::tileChosen, this, [this](const std::string& cause) {
-            openIncident(drawIncidentNumber(m_controller.options().labFolder, cause));
+        connect(m_board, &IncidentBoardView::tileChosen, this, [this](std::size_t caseIndex) {
+            openIncident(drawIncidentNumber(m_controller.options().labFolder, m_labId, caseIndex));
         });
     }
     m_page.variations()->close();
-    m_board->showBoard(loadIncidentBoard(m_controller.options().labFolder, m_labId), m_solvedCause);
+    m_board->showBoard(loadIncidentBoard(m_controller.options().labFolder, m_labId));
     m_page.panes()->setCover(m_board);
+    m_page.panes()->showPage(QStringLiteral("picture"));
 }
 
 void IncidentControls::openIncident(std::uint64_t number)

@@ -1,7 +1,7 @@
 #pragma once
 
 // What LabPage adds for a lab with incidents: the number and the button for another one in the header, giving up, the
-// board, and the buttons below the debrief.
+// board, the question for the evidence, and the buttons below the debrief.
 
 #include "exercise/guide_view.h"
 #include "lab/session.h"
@@ -12,6 +12,7 @@
 
 namespace halab::app {
 
+class EvidencePicker;
 class IncidentBoardView;
 class LabController;
 class LabPage;
@@ -25,6 +26,8 @@ public:
     /// Call this with each snapshot of the lab whose progress has the key `labId`, after the guide has shown it.
     void showGuide(const lab::GuideView& guide, const QString& labId);
     void clear();
+    /// Opens this incident, or a newly drawn one for 0.
+    void openIncident(std::uint64_t number);
 
 Q_SIGNALS:
     /// Asks to replace the running lab with another incident.
@@ -34,13 +37,15 @@ Q_SIGNALS:
 private:
     /// Shows the board instead of the panes beside the guide.
     void showBoard();
-    /// Opens this incident, or a newly drawn one for 0.
-    void openIncident(std::uint64_t number);
+    /// Shows the picker when the incident begins to ask for the evidence, and removes it afterwards.
+    void updatePicker(const lab::IncidentReport& report);
+    void showPicker();
+    void removePicker();
 
     LabController& m_controller;
     LabPage& m_page;
     IncidentBoardView* m_board = nullptr; ///< Created when it is first shown.
-    std::string m_solvedCause; ///< Empty unless the student has just solved this incident.
+    EvidencePicker* m_picker = nullptr;
     QString m_labId;
     std::uint64_t m_number = 0;
     bool m_hasEnded = false;

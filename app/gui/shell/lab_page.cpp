@@ -395,6 +395,8 @@ void LabPage::restart()
     m_isPresented = false;
     if (m_cluster->isCluster())
         return restartCluster(m_controller.options());
+    if (m_snapshot && m_snapshot->guide.incident)
+        return m_incident->openIncident(m_snapshot->guide.incident->number);
     prepareForNewRun();
     m_controller.reset();
 }
@@ -471,7 +473,7 @@ void LabPage::updateEnding(int shownStep)
     if (showsResult && !m_ending->hasCard() && isOwnWork()) {
         const auto card = makeTakeawayCard(m_story->story(), *m_snapshot);
         m_ending->setCard(card);
-        if (card)
+        if (card && !m_snapshot->guide.incident)
             saveCard(m_lab.id, *card, m_snapshot->guide);
     }
     m_ending->setResultShown(showsResult);

@@ -69,7 +69,12 @@ Result<ServerInventory::Alertmanager> readAlertmanager(const lab::NodeSpec& node
     auto config = alertmanager::loadConfig(*text, options->configFile, options->traits());
     HALAB_TRY(config);
     std::shared_ptr<const alertmanager::Route> route = alertmanager::Route::build(config->route);
-    return ServerInventory::Alertmanager{.name = node.name, .config = std::move(*config), .route = std::move(route)};
+    return ServerInventory::Alertmanager{.name = node.name,
+        .config = std::move(*config),
+        .route = std::move(route),
+        .peerTimeout = options->cluster.peerTimeout,
+        .retention = options->retention,
+        .maintenanceInterval = options->maintenanceInterval};
 }
 
 /// Refreshes `server.targets` from its API. Returns false if a target has not been scraped yet.
@@ -127,22 +132,30 @@ bool discoversNoAlertmanager(lab::HeadlessCluster& stage, const ServerInventory:
 
 } // namespace
 
-Result<ServerInventory> inspectServers(const DrillCluster& cluster, std::uint64_t seed)
+Result<ServerInventory> readServerConfigurations(const std::vector<lab::NodeSpec>& nodes, World& world)
 {
-    lab::HeadlessCluster stage(cluster.nodes, cluster.site, seed);
-    HALAB_TRY(stage.start());
     ServerInventory out;
-    for (const lab::NodeSpec& node : cluster.nodes) {
+    for (const lab::NodeSpec& node : nodes) {
         if (node.start && node.kind == lab::NodeKind::Prometheus) {
-            auto server = readPrometheus(node, *stage.world().host(node.name));
+            auto server = readPrometheus(node, *world.host(node.name));
             HALAB_TRY(server);
             out.prometheus.push_back(std::move(*server));
         } else if (node.start && node.kind == lab::NodeKind::Alertmanager) {
-            auto server = readAlertmanager(node, *stage.world().host(node.name));
+            auto server = readAlertmanager(node, *world.host(node.name));
             HALAB_TRY(server);
             out.alertmanagers.push_back(std::move(*server));
         }
     }
+    return out;
+}
+
+Result<ServerInventory> inspectServers(const DrillCluster& cluster, std::uint64_t seed)
+{
+    lab::HeadlessCluster stage(cluster.nodes, cluster.site, seed);
+    HALAB_TRY(stage.start());
+    auto configurations = readServerConfigurations(cluster.nodes, stage.world());
+    HALAB_TRY(configurations);
+    ServerInventory out = std::move(*configurations);
     bool areScraped = false;
     for (int poll = 0; poll < targetPollsMax && !areScraped; ++poll) {
         stage.advanceTime(targetPollInterval);

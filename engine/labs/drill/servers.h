@@ -14,6 +14,10 @@
 #include <string>
 #include <vector>
 
+namespace halab {
+class World;
+} // namespace halab
+
 namespace halab::drill {
 
 /// The configuration and scrape targets of a cluster's Prometheus servers and Alertmanagers.
@@ -42,11 +46,18 @@ struct ServerInventory {
         std::string name;
         alertmanager::Config config;
         std::shared_ptr<const alertmanager::Route> route;
+        Duration peerTimeout{};
+        /// An entry of its notification log is deleted at the first maintenance after the retention.
+        Duration retention{}, maintenanceInterval{};
     };
 
     std::vector<Prometheus> prometheus;
     std::vector<Alertmanager> alertmanagers;
 };
+
+/// Returns the configuration of the servers among `nodes` that have started in `world`, without their targets. Returns
+/// an error if a configuration cannot be loaded.
+Result<ServerInventory> readServerConfigurations(const std::vector<lab::NodeSpec>& nodes, World& world);
 
 /// Runs the cluster briefly and returns the configuration and targets of its servers. Waits up to 80 simulated seconds
 /// for the first scrapes. Returns an error if a node fails to start or a configuration cannot be loaded.

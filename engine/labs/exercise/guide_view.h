@@ -337,7 +337,7 @@ struct CardView {
 
 struct IncidentView {
     std::uint64_t number = 0;
-    /// The IDs of the cause and of the exercise that teaches it. Both are empty while the incident is open.
+    /// The IDs of the cause and of the exercise that teaches it. Views must not show them while the incident is open.
     std::string cause = {}, exercise = {};
     std::shared_ptr<const IncidentReport> report = {}; ///< Never nullptr in a Runner's view.
 };

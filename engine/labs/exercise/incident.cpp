@@ -7,6 +7,13 @@
 
 namespace halab::lab {
 
+bool Incident::isEvidence(const std::string& line) const
+{
+    return std::ranges::any_of(faults, [&](const IncidentFault& fault) {
+        return std::ranges::any_of(fault.evidence, [&](const Regex& pattern) { return pattern.matches(line); });
+    });
+}
+
 std::uint64_t rankCause(const std::string& id, std::uint64_t number)
 {
     return xxh64(id + ' ' + std::to_string(number));

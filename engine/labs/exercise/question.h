@@ -39,6 +39,7 @@ struct Question {
     /// The feedback to show for each wrong choice, keyed by choice.
     std::map<std::string, std::string> wrongChoiceFeedback;
     PredictionOutcome outcome = {};
+    bool asksForLine = false; ///< The answer is a line of an incident's IncidentRecord. Every line is accepted.
     bool requiresAllCorrect = false; ///< Every correct choice must be submitted, each separately.
     /// Maps each answer choice to the place in a node's configuration that the choice refers to.
     std::map<std::string, ChoiceLocation> choiceLocations = {};

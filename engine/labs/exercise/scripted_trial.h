@@ -7,8 +7,18 @@
 
 namespace halab::lab {
 
+/// What a team expects of its pager during an outage. All times are limits.
+struct PagerPromises {
+    Duration pagedWithin{}; ///< From the start of the outage.
+    Duration quietFor{}; ///< The shortest time from the start of the outage to a second page.
+    Duration resolvedWithin{}; ///< From the recovery.
+};
+
 struct ScriptedTrial {
     Step step; ///< The title, anchor and checks of the trial. `solve` holds its actions.
+    /// If set, LongOutages chooses the actions: it stops the anchor's node, and judges the notifications that the first
+    /// check selects.
+    std::optional<PagerPromises> outages;
     Duration walReplay{}; ///< Replaces NodeSpec::replay of each Prometheus, unless it is zero.
     std::map<std::string, std::string> clones; ///< Maps each node that only the trial has to the node that it copies.
     std::vector<std::string> omitted; ///< The nodes, and the machines of nodes, that never run in this trial.

@@ -28,6 +28,14 @@ struct SavedStep {
     std::vector<LabCommand> edits = {};
 };
 
+/// What a student has learnt about the cause of an incident in earlier runs. It counts when this run ends.
+struct EarlierAttempts {
+    int hintCount = 0;
+    bool hasSeenCause = false; ///< True after a wrong answer or after giving up, because the debrief shows the cause.
+
+    bool operator==(const EarlierAttempts&) const = default;
+};
+
 struct SavedRun {
     std::string timing;
     /// The run's random seed, which selects what the exercise hides from the student, such as a fault. 0 means the
@@ -45,6 +53,7 @@ struct SavedRun {
     /// False for a run of release 1.5 or earlier, whose edits lack the reloads and restarts.
     bool editsIncludeLoads = false;
     std::optional<LabPart> part = {}; ///< The part that has `steps`. std::nullopt leaves the choice to the caller.
+    EarlierAttempts earlierAttempts = {}; ///< toJson() omits it, because the student's progress has it.
 
     bool hasEditsInFinishedSteps() const;
     bool hasEdits() const { return hasEditsInFinishedSteps() || !openEdits.empty(); }

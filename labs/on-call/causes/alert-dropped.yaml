@@ -1,9 +1,10 @@
 name: Alert dropped
 level: 2
+case: green
 complaint: missing
 stage: sending
 exercise: one-label-too-many
-answers: {where: labels, machine: both}
+answers: {where: labels}
 title: Prometheus dropped the alert before sending it
 text: >-
   `alert_relabel_configs` kept only some severities, and `critical` was not among them. The alert fired, and no log or
@@ -18,6 +19,9 @@ edits:
     file: prometheus.yml
     replace: info|debug
     with: page|warning|none
+evidence:
+  - 'action: keep$'
+  - 'regex: page\|warning\|none'
 proof:
   run: >-
     curl -s 127.0.0.1:9091/api/v1/status/config | grep -o 'action: [a-z]*'

@@ -1,8 +1,9 @@
 name: Always muted
 level: 2
+case: quiet
 complaint: missing
 stage: routing
-answers: {where: route, machine: both}
+answers: {where: route}
 change: The time interval of the migration was tidied up.
 title: The route was active only in the past
 text: >-
@@ -14,6 +15,9 @@ edits:
     file: alertmanager.yml
     replace: mute_time_intervals
     with: active_time_intervals
+evidence:
+  - 'active_time_intervals'
+  - 'years: \["2021"\]'
 proof:
   run: >-
     amtool --alertmanager.url=http://127.0.0.1:9094 config show | grep -A1 _time_intervals

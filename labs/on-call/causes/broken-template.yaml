@@ -1,10 +1,11 @@
 name: Broken template
 level: 2
+case: green
 first_number: 100000
 variant: gateway
 complaint: missing
 stage: delivery
-answers: {where: receiver, machine: both}
+answers: {where: receiver}
 title: The receiver used a template that does not exist
 text: >-
   The URL of the pager calls a template that no file defines. The configuration loads all the same, because templates
@@ -15,6 +16,10 @@ edits:
     file: alertmanager.yml
     replace: http://pager:8080/
     with: '''http://pager:8080/{{ template "team.path" . }}'''
+evidence:
+  - 'team\.path'
+  - 'log: .*Notify (attempt|for alerts) failed'
+  - 'alertmanager_notification(s|_requests)_failed_total.* [1-9]'
 proof:
   run: >-
     t=T$(date +%s); amtool --alertmanager.url=http://127.0.0.1:9094 alert add $t severity=critical; sleep 5;

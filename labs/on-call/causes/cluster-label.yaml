@@ -1,9 +1,10 @@
 name: Cluster label
 level: 2
+case: deployment
 complaint: silenced
 stage: delivery
 exercise: silence-in-a-split
-answers: {where: cluster, machine: mon-2}
+answers: {where: cluster}
 change: The name of the cluster was shortened.
 title: The Alertmanagers had different cluster labels
 text: >-
@@ -12,6 +13,10 @@ text: >-
 hint: Count the members on both Alertmanagers. Then read their logs and flags.
 edits:
   - {at: alertmanager-2, args: {cluster.label: prod}}
+evidence:
+  - 'cluster\.label='
+  - 'alertmanager_cluster_members 1$'
+  - 'log: .*(unacceptable label|Failed to join .*EOF)'
 proof:
   run: >-
     curl -s 127.0.0.1:9094/metrics | grep ^alertmanager_cluster_members

@@ -1,9 +1,10 @@
 name: External label
 level: 2
+case: deployment
 complaint: silenced
 stage: sending
 exercise: one-label-too-many
-answers: {where: labels, machine: mon-2}
+answers: {where: labels}
 title: "{{prometheus-2}} gave the alert another label"
 text: >-
   Its external label said `prod` instead of `production`. Its alert was therefore a different one, which the silence
@@ -14,6 +15,9 @@ edits:
     file: prometheus.yml
     replace: 'env: production'
     with: 'env: prod'
+evidence:
+  - 'env: prod$'
+  - 'env="prod"'
 proof:
   run: >-
     amtool --alertmanager.url=http://127.0.0.1:9094 alert -o extended

@@ -1,4 +1,5 @@
 level: 3
+case: freeze
 first_number: 100000
 complaint: missing
 faults: [forgotten-silence, gossip-blocked]

@@ -1,5 +1,6 @@
 name: Forgotten silence
 level: 1
+case: rota
 complaint: missing
 stage: routing
 exercise: silence-sync
@@ -15,6 +16,8 @@ setup:
   - wait: 1s # until the peer has it
 repair:
   - silence.expire: {at: alertmanager-1, match: {env: prod}}
+evidence:
+  - 'env!="prod"'
 proof:
   run: >-
     amtool --alertmanager.url=http://127.0.0.1:9094 silence query

@@ -1,9 +1,10 @@
 name: Gossip blocked
 level: 1
+case: move
 complaint: twice
 stage: delivery
 exercise: split-brain
-answers: {where: network, machine: both}
+answers: {where: network}
 change: The firewall was closed for unused ports.
 title: A firewall blocked the gossip port
 text: >-
@@ -15,6 +16,10 @@ setup:
   - block.port: {a: alertmanager-1, b: alertmanager-2, port: 9094}
 repair:
   - heal: {a: alertmanager-1, b: alertmanager-2}
+evidence:
+  - 'alertmanager_cluster_members 1$'
+  - 'log: .*Failed to join .*(timeout|timed out)'
+  - 'alertmanager_cluster_(failed_peers|reconnections_failed_total|refresh_join_failed_total) [1-9]'
 proof:
   run: >-
     curl -s 127.0.0.1:9094/metrics | grep ^alertmanager_cluster_members

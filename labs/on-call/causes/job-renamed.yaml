@@ -1,9 +1,10 @@
 name: Renamed job
 level: 1
+case: sale
 complaint: missing
 stage: rule
 exercise: watch-the-watchers
-answers: {where: [scrape, rule], machine: both}
+answers: {where: [scrape, rule]}
 change: The jobs got more specific names.
 title: The rule asks for a job that was renamed
 text: >-
@@ -15,6 +16,9 @@ edits:
     file: prometheus.yml
     replace: 'job_name: shop'
     with: 'job_name: shop-web'
+evidence:
+  - 'job_name: shop-web'
+  - 'up\{job="shop"\} == 0'
 proof:
   run: >-
     curl -s 127.0.0.1:9091/api/v1/targets | grep -o '"scrapePool":"[^,]*'

@@ -1,9 +1,10 @@
 name: One Alertmanager
 level: 1
+case: upgrade
 complaint: missing-in-upgrade
 stage: sending
 exercise: tell-every-one
-answers: {where: sending, machine: both}
+answers: {where: sending}
 title: Prometheus knew only {{alertmanager-1}}
 text: >-
   Gossip shares silences and the notification log, but no alerts. So {{alertmanager-2}} never had the alert. Each
@@ -14,6 +15,9 @@ edits:
     file: prometheus.yml
     replace: "            - alertmanager-2:9093\n"
     with: ''
+evidence:
+  - 'prometheus\.yml.* - alertmanager-1:9093$'
+  - 'prometheus_notifications_alertmanagers_discovered 1$'
 proof:
   run: >-
     curl -s 127.0.0.1:9091/metrics | grep ^prometheus_notifications_alertmanagers

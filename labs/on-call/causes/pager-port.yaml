@@ -1,9 +1,10 @@
 name: Wrong port
 level: 1
+case: rota
 complaint: missing
 stage: delivery
 exercise: ill-pager
-answers: {where: receiver, machine: both}
+answers: {where: receiver}
 change: The addresses of the receivers were updated.
 title: The receiver had a wrong port
 text: >-
@@ -15,6 +16,10 @@ edits:
     file: alertmanager.yml
     replace: 'pager:8080'
     with: 'pager:8008'
+evidence:
+  - 'pager:8008'
+  - 'log: .*Notify (attempt|for alerts) failed'
+  - 'alertmanager_notification(s|_requests)_failed_total.* [1-9]'
 proof:
   run: >-
     t=T$(date +%s); amtool --alertmanager.url=http://127.0.0.1:9094 alert add $t severity=critical; sleep 5;

@@ -1,9 +1,10 @@
 name: Path prefix
 level: 2
+case: spare
 complaint: missing-in-upgrade
 stage: sending
 exercise: tell-every-one
-answers: {where: sending, machine: mon-2}
+answers: {where: sending}
 change: A proxy was taken out of service.
 title: "{{prometheus-2}} sent its alerts to a wrong path"
 text: >-
@@ -15,6 +16,10 @@ edits:
     file: prometheus.yml
     replace: '- scheme: http'
     with: "- scheme: http\n      path_prefix: /alerting"
+evidence:
+  - 'path_prefix: /alerting'
+  - 'log: .*Error sending alerts.*/alerting/'
+  - 'prometheus_notifications_errors_total.*/alerting/.* [1-9]'
 proof:
   run: >-
     curl -s 127.0.0.1:9091/api/v1/alertmanagers

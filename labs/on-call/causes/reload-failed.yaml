@@ -1,10 +1,11 @@
 name: Failed reload
 level: 2
+case: quiet
 first_number: 100000
 complaint: missing
 stage: routing
 exercise: half-a-reload
-answers: {where: route, machine: both}
+answers: {where: route}
 title: The corrected routes were refused at the reload
 text: >-
   The new file names a receiver that does not exist. So both Alertmanagers kept their old routes, which expect another
@@ -28,6 +29,10 @@ repair:
   - config.set: {node: alertmanager-2, file: /etc/alertmanager/alertmanager.yml, path: route.routes.2.receiver, value: pager}
   - reload: alertmanager-1
   - reload: alertmanager-2
+evidence:
+  - 'receiver: on-call'
+  - 'undefined receiver "on-call"'
+  - 'alertmanager_config_last_reload_successful 0'
 proof:
   run: >-
     curl -s 127.0.0.1:9094/metrics | grep ^alertmanager_config_last_reload_successful

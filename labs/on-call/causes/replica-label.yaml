@@ -1,9 +1,10 @@
 name: Replica label
 level: 1
+case: echo
 complaint: twice
 stage: sending
 exercise: one-label-too-many
-answers: {where: labels, machine: both}
+answers: {where: labels}
 change: The relabeling was copied from another cluster.
 title: The label replica made two alerts of one
 text: >-
@@ -15,6 +16,10 @@ edits:
     file: prometheus.yml
     replace: 'regex: replica'
     with: 'regex: prometheus_replica'
+evidence:
+  - 'regex: prometheus_replica'
+  - 'prometheus\.yml.* replica: '
+  - 'replica="[ab]"'
 proof:
   run: >-
     amtool --alertmanager.url=http://127.0.0.1:9094 alert -o extended

@@ -1,8 +1,9 @@
 name: Missed rule file
 level: 1
+case: sale
 complaint: missing
 stage: rule
-answers: {where: rule, machine: both}
+answers: {where: rule}
 title: The file with the rule was never loaded
 text: >-
   `rule_files` named `apps.yaml`, but the file is `apps.yml`. A pattern that matches no file is no error. The
@@ -13,6 +14,8 @@ edits:
     file: prometheus.yml
     replace: '- apps.yml'
     with: '- apps.yaml'
+evidence:
+  - '- apps\.yaml'
 proof:
   run: >-
     curl -s 127.0.0.1:9091/api/v1/rules | grep -c ShopDown

@@ -1,8 +1,9 @@
 name: Rule sees a change
 level: 2
+case: sleep
 complaint: resolved
 stage: rule
-answers: {where: rule, machine: both}
+answers: {where: rule}
 title: The rule saw only the start of the outage
 text: >-
   It required a change of `up` within 12 s. Once the outage was older, the rule was no longer true. “Resolved” means
@@ -14,6 +15,8 @@ edits:
     replace: 'up{job="shop"} == 0'
     with: 'up{job="shop"} == 0 and changes(up[12s]) > 0'
 setup: [{wait: 2s}] # until both servers have seen it up
+evidence:
+  - 'changes\(up'
 proof:
   run: >-
     curl -s 127.0.0.1:9091/api/v1/rules | grep -o '"query":"[^,]*'

@@ -1,4 +1,5 @@
 level: 3
+case: trust
 first_number: 100000
 complaint: silenced
 faults: [second-rule, cluster-label]

@@ -1,8 +1,9 @@
 name: Capital letter
 level: 1
+case: rota
 complaint: missing
 stage: rule
-answers: {where: [rule, route], machine: both}
+answers: {where: [rule, route]}
 title: No route matched the alert's severity
 text: >-
   The rule said `Critical`, and the route `critical`. Matchers are case-sensitive, so the alert went to the default
@@ -13,6 +14,9 @@ edits:
     file: apps.yml
     replace: 'severity: critical'
     with: 'severity: Critical'
+evidence:
+  - 'severity(: |=")Critical'
+  - 'matchers: \[severity="critical"\]'
 proof:
   run: >-
     curl -s 127.0.0.1:9091/api/v1/rules | grep -o '"severity":"[A-Za-z]*"'

@@ -1,5 +1,6 @@
 name: Slow pager
 level: 2
+case: rescuers
 complaint: twice
 stage: delivery
 exercise: ill-pager
@@ -15,6 +16,9 @@ repair:
   - restart: alertmanager-1
   - args.set: {node: alertmanager-2, args: {cluster.peer-timeout: 2s}}
   - restart: alertmanager-2
+evidence:
+  - 'cluster\.peer-timeout=1s'
+  - 'alertmanager_notification_latency_seconds_(sum|bucket)\{integration="webhook"'
 proof:
   run: >-
     t=T$(date +%s); for a in 127.0.0.1:9093 127.0.0.1:9094; do amtool --alertmanager.url=http://$a alert add $t

@@ -1,9 +1,10 @@
 name: Dropped target
 level: 2
+case: taxis
 complaint: resolved-in-upgrade
 stage: rule
 exercise: two-opinions
-answers: {where: scrape, machine: mon-2}
+answers: {where: scrape}
 title: "{{prometheus-2}} did not scrape {{shop}}"
 text: >-
   Its `relabel_configs` dropped the target, because a regular expression must match the whole address. When
@@ -14,6 +15,9 @@ edits:
     file: prometheus.yml
     replace: '- job_name: shop'
     with: "- job_name: shop\n    relabel_configs:\n      - {action: keep, source_labels: [__address__], regex: shop}"
+evidence:
+  - 'action: keep, source_labels'
+  - '^prometheus-2 prometheus\.yml.* relabel_configs:'
 proof:
   run: >-
     curl -s '127.0.0.1:9091/api/v1/targets?state=dropped'

@@ -1,5 +1,6 @@
 name: Lonely third
 level: 1
+case: move
 first_number: 100000
 variant: trio
 complaint: twice
@@ -13,6 +14,10 @@ text: >-
 hint: Who sent the pages? Count the members that each sender knows.
 edits:
   - {at: alertmanager-3, args: {cluster.peer: null}}
+evidence:
+  - '^alertmanager-3 .*alertmanager_cluster_members 1$'
+  - 'alertmanager_cluster_members 2$'
+  - '^alertmanager-3 flag: --cluster\.peer-name'
 proof:
   run: >-
     curl -s 127.0.0.1:9094/metrics | grep ^alertmanager_cluster_members

@@ -1,9 +1,10 @@
 name: Two routes
 level: 2
+case: rescuers
 complaint: twice
 stage: routing
 exercise: name-the-cause
-answers: {where: route, machine: both}
+answers: {where: route}
 change: A team got a route of its own.
 title: Two routes led to the pager
 text: >-
@@ -15,6 +16,9 @@ edits:
     file: alertmanager.yml
     replace: '    - matchers: [team=~'
     with: "    - matchers: [team=\"sales\"]\n      receiver: pager\n      continue: true\n    - matchers: [team=~"
+evidence:
+  - 'continue: true'
+  - 'matchers: \[team="sales"\]'
 proof:
   run: >-
     amtool --alertmanager.url=http://127.0.0.1:9094 config show | sed -E '/^(global|receivers):/,/^(route|t)/{/^ /d}'

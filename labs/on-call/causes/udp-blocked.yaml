@@ -1,10 +1,11 @@
 name: UDP blocked
 level: 2
+case: rescuers
 first_number: 100000
 complaint: twice
 stage: delivery
 exercise: tcp-is-not-enough
-answers: {where: network, machine: both}
+answers: {where: network}
 title: A firewall let only TCP pass between the peers
 text: >-
   The peers joined over TCP, so both listed two members. But entries of the notification log travel over UDP, and came
@@ -16,6 +17,10 @@ setup:
   - block.udp: {a: alertmanager-1, b: alertmanager-2}
 repair:
   - heal: {a: alertmanager-1, b: alertmanager-2}
+evidence:
+  - 'log: .*other probes failed'
+  - 'alertmanager_nflog_gossip_messages_propagated_total 0$'
+  - 'alertmanager_cluster_messages_received_(size_)?total\{msg_type="update"\} 0$'
 proof:
   run: >-
     t=T$(date +%s); for a in 127.0.0.1:9093 127.0.0.1:9094; do amtool --alertmanager.url=http://$a alert add $t

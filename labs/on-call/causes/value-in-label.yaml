@@ -1,10 +1,11 @@
 name: Value in a label
 level: 2
+case: green
 first_number: 100000
 variant: trio
 complaint: missing
 stage: rule
-answers: {where: rule, machine: both}
+answers: {where: rule}
 title: A label changed at each evaluation
 text: >-
   The rule put `$value` into a label. Each new value made a new alert, whose `for` began again, so none ever fired.
@@ -19,6 +20,9 @@ edits:
     file: apps.yml
     replace: 'severity: critical'
     with: "severity: critical\n          seen_at: '{{ $value }}'"
+evidence:
+  - 'seen_at'
+  - ': timestamp\('
 proof:
   run: >-
     curl -s 127.0.0.1:9091/api/v1/rules | grep -o '"labels":{[^}]*}'

@@ -1,7 +1,7 @@
 // Tests an incident in the window: what is closed, the pages with real evidence, and the debrief.
 
+#include "app/incident_answers.h"
 #include "app/lab_window.h"
-#include "common/progress/incident_board.h"
 #include "gui/inspector/pages/log_page.h"
 #include "gui/inspector/pages/metrics_page.h"
 #include "gui/inspector/panel/inspector_panel.h"
@@ -89,14 +89,24 @@ private Q_SLOTS:
         QVERIFY(
             student.hurryUntil([&] { return lab.page().findChild<QAbstractButton*>("choice:network") != nullptr; }));
         lab.pictures("on-call-question");
-        for (const char* choice : {"choice:network", "choice:both"})
-            lab.page().findChild<QAbstractButton*>(choice)->click();
-        QVERIFY(waitFor([&] { return lab.page().findChild<QWidget*>("incidentBoard") != nullptr; }));
+        lab.page().findChild<QAbstractButton*>("choice:network")->click();
+        QVERIFY(!halab::test::selectEvidence(lab.page(), "nonsense")->isEnabled());
+        auto* choose = halab::test::selectEvidence(lab.page(), "cluster_members");
+        lab.pictures("on-call-evidence");
+        choose->click();
+        QVERIFY(waitFor([&] { return lab.page().findChild<QWidget*>("takeawayCard") != nullptr; }));
         QVERIFY(lab.page().findChild<QLabel*>("incidentHeading")->text().startsWith("Solved"));
-        QVERIFY(lab.page().findChild<QWidget*>("pagerAfter")->accessibleDescription().contains("1 page"));
+        QStringList card;
+        for (const auto* label : lab.page().findChild<QWidget*>("takeawayCard")->findChildren<QLabel*>())
+            card << label->text();
+        QVERIFY2(card.join(u'|').contains(QRegularExpression("Before: 2 pages.*repair: 1 page.*restored the link")),
+            qPrintable(card.join(u'|')));
         QCOMPARE(lab.page().findChild<QWidget*>("incidentNext")->property("kind"), "primary");
         QCOMPARE(lab.page().findChild<QWidget*>("finishNext")->property("kind"), "link");
         lab.pictures("on-call-debrief");
+        lab.page().findChild<QPushButton*>("incidentBoardButton")->click();
+        QVERIFY(lab.page().findChild<QWidget*>("incidentTile:3")->accessibleDescription().contains("Gossip blocked"));
+        lab.pictures("on-call-solved-board");
         lab.page().findChild<QPushButton*>("incidentReplay")->click();
         QVERIFY(waitFor([&] { return lab.page().findChild<QPushButton*>("variationPlay") != nullptr; }));
         QCOMPARE(lab.window().labOpener().nextExercise().value_or(halab::app::LabInfo()).id, "split-brain");
@@ -123,8 +133,7 @@ private Q_SLOTS:
         lab.pictures("on-call-board");
         lab.window().findChild<QAbstractButton*>("incidentTile:1")->click();
         const auto first = shownCause();
-        QCOMPARE(
-            first, halab::app::loadIncidentBoard(halab::test::onCallFolder(), "on-call").levels[0].tiles[0].causeId);
+        QVERIFY(lab.page().snapshot()->guide.steps.front().text.starts_with("**The silent sale.**"));
         lab.pictures("on-call-small");
         lab.page().restart();
         QCOMPARE(shownCause(), first);

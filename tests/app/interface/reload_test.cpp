@@ -1,6 +1,7 @@
 // Reloads each page of the web app in a fake browser tab, and expects the same page with working controls.
 
 #include "app/browser_tab.h"
+#include "app/incident_answers.h"
 #include "gui/inspector/configuration/configuration_page.h"
 #include "gui/inspector/configuration/flag_list.h"
 #include "gui/kit/platform/tab_storage.h"
@@ -182,8 +183,8 @@ private Q_SLOTS:
         tab.window().controller().perform({.fault = "heal", .node = "alertmanager-1", .otherNode = "alertmanager-2"});
         tab.lab().page().findChild<QPushButton*>("incidentPlay")->click();
         QVERIFY(tab.student().hurryUntil([&] { return tab.student().find("choice:network") != nullptr; }));
-        for (const char* choice : {"choice:network", "choice:both"})
-            tab.lab().page().findChild<QAbstractButton*>(choice)->click();
+        tab.lab().page().findChild<QAbstractButton*>("choice:network")->click();
+        test::selectEvidence(tab.lab().page(), "cluster_members")->click();
         const auto heading = [&] {
             const auto* label = tab.student().find<QLabel>("incidentHeading");
             return label ? label->text() : QString();

@@ -4,6 +4,7 @@
 #include "common/line_filter.h"
 #include "gui/kit/widgets/text/display_text.h"
 #include "host/vocabulary.h"
+#include "lab/words/event_text.h"
 
 #include <QPlainTextEdit>
 #include <QScrollBar>
@@ -18,15 +19,8 @@ namespace {
 QString formatLogLine(const Event& event, Time start)
 {
     constexpr int levelWidth = 5;
-    QString line = labTime(event.at, start) + u' ' +
-        QString::fromStdString(event.fieldText("level")).leftJustified(levelWidth) + u' ';
-    if (const auto component = event.fieldText("component"); !component.empty())
-        line += QString::fromStdString(component) + QStringLiteral(": ");
-    line += QString::fromStdString(event.fieldText("msg"));
-    for (const auto& [key, value] : event.fields)
-        if (key != "level" && key != "component" && key != "msg")
-            line += u' ' + QString::fromStdString(key) + u'=' + QString::fromStdString(event.fieldText(key)).trimmed();
-    return sanitizeText(line);
+    return labTime(event.at, start) + u' ' + sanitizeText(event.fieldText("level")).leftJustified(levelWidth) + u' ' +
+        sanitizeText(lab::formatLogMessage(event));
 }
 
 } // namespace

@@ -13,24 +13,25 @@
 #include <QScrollArea>
 #include <QVBoxLayout>
 
-#include <algorithm>
-
 namespace halab::app {
 
 namespace {
 
-constexpr int boardMargin = 24, boardTileGap = 8, boardTilePadding = 8;
+constexpr int boardMargin = 24, boardTileGap = 8, boardTilePadding = 12, boardParagraphGap = 6;
 
 class IncidentTileButton : public QAbstractButton {
 public:
-    IncidentTileButton(const IncidentTile& tile, bool isMarked, QWidget* parent)
+    IncidentTileButton(const IncidentTile& tile, QWidget* parent)
         : QAbstractButton(parent)
         , m_title(sanitizeLine(tile.title))
-        , m_result(tile.isSolved() ? QStringLiteral("✓ ") + sanitizeLine(tile.result) : QStringLiteral("?"))
+        , m_story(sanitizeLine(tile.story))
+        , m_results(sanitizeLine(tile.share))
         , m_isSolved(tile.isSolved())
-        , m_isMarked(isMarked)
     {
-        setAccessibleName(m_title + u' ' + m_result);
+        for (const auto& result : tile.results)
+            m_results += QStringLiteral("\n✓ ") + sanitizeLine(result);
+        setAccessibleName(m_title);
+        setAccessibleDescription(m_story + u'\n' + m_results);
         setFocusPolicy(Qt::StrongFocus);
         setCursor(Qt::PointingHandCursor);
         setAttribute(Qt::WA_Hover);
@@ -39,10 +40,22 @@ public:
 
     QSize sizeHint() const override
     {
-        const int width = 10 * Theme::letter(), textWidth = width - 2 * boardTilePadding;
-        const int height = wrappedTextHeight(m_title, titleFont(), textWidth) +
-            wrappedTextHeight(m_result, resultFont(), textWidth) + 2 * boardTilePadding;
-        return {width, std::max(height, int(4.4 * Theme::letter()))};
+        QSize out; // the tiles of a level have one size
+        for (const auto* sibling : parentWidget()->children())
+            if (const auto* tile = dynamic_cast<const IncidentTileButton*>(sibling))
+                out = out.expandedTo(tile->contentSize());
+        return out;
+    }
+
+    QSize contentSize() const
+    {
+        constexpr int widthEm = 22;
+        const int width = widthEm * Theme::letter();
+        int height = 2 * boardTilePadding - boardParagraphGap;
+        for (const auto& paragraph : paragraphs())
+            height +=
+                wrappedTextHeight(paragraph.text, paragraph.font, width - 2 * boardTilePadding) + boardParagraphGap;
+        return {width, height};
     }
 
 protected:
@@ -50,30 +63,41 @@ protected:
     {
         const auto& theme = Theme::instance();
         const auto& colors = theme.colors();
-        const QColor fill = m_isSolved ? theme.soft(colors.ok) : underMouse() ? colors.accentSoft : colors.panel;
+        const QColor fill = underMouse() ? colors.accentSoft : m_isSolved ? theme.soft(colors.ok) : colors.panel;
         QPainter painter(this);
         painter.setRenderHint(QPainter::Antialiasing);
         painter.setBrush(fill);
-        painter.setPen(hasFocus() ? QPen(colors.text, 2)
-                : m_isMarked      ? QPen(colors.accent, 2)
-                                  : QPen(m_isSolved ? Theme::mix(colors.ok, fill, 0.4) : colors.hairline));
+        painter.setPen(
+            hasFocus() ? QPen(colors.text, 2) : QPen(m_isSolved ? Theme::mix(colors.ok, fill, 0.4) : colors.hairline));
         painter.drawRoundedRect(QRectF(rect()).adjusted(1, 1, -1, -1), 10, 10);
         QRect box = rect().adjusted(boardTilePadding, boardTilePadding, -boardTilePadding, 0);
-        painter.setFont(titleFont());
-        painter.setPen(theme.readable(m_isSolved ? colors.text : colors.muted, fill));
-        drawWrappedText(painter, box, m_title);
-        box.setTop(box.top() + wrappedTextHeight(m_title, titleFont(), box.width()));
-        painter.setFont(resultFont());
-        painter.setPen(theme.readable(m_isSolved ? colors.ok : colors.text, fill));
-        drawWrappedText(painter, box, m_result);
+        for (const auto& [text, font, color] : paragraphs()) {
+            painter.setFont(font);
+            painter.setPen(theme.readable(color, fill));
+            drawWrappedText(painter, box, text);
+            box.setTop(box.top() + wrappedTextHeight(text, font, box.width()) + boardParagraphGap);
+        }
     }
 
 private:
-    QFont titleFont() const { return Theme::font(0.92, m_isSolved ? QFont::DemiBold : QFont::Normal); }
-    QFont resultFont() const { return m_isSolved ? Theme::font(0.92) : Theme::font(1.3, QFont::Bold); }
+    struct Paragraph {
+        QString text;
+        QFont font;
+        QColor color;
+    };
 
-    QString m_title, m_result;
-    bool m_isSolved, m_isMarked;
+    QList<Paragraph> paragraphs() const
+    {
+        const auto& colors = Theme::instance().colors();
+        QList<Paragraph> out{{.text = m_title, .font = Theme::font(1.15, QFont::DemiBold), .color = colors.text},
+            {.text = m_story, .font = Theme::font(0.95), .color = colors.text},
+            {.text = m_results, .font = Theme::font(0.92), .color = m_isSolved ? colors.ok : colors.muted}};
+        out.removeIf([](const Paragraph& paragraph) { return paragraph.text.isEmpty(); });
+        return out;
+    }
+
+    QString m_title, m_story, m_results;
+    bool m_isSolved;
 };
 
 } // namespace
@@ -106,7 +130,7 @@ QPushButton* IncidentBoardView::addButton(const char* name, const QString& text)
     return button;
 }
 
-void IncidentBoardView::showBoard(const IncidentBoard& board, const std::string& markedCause)
+void IncidentBoardView::showBoard(const IncidentBoard& board)
 {
     m_heading->setText(sanitizeLine(board.heading));
     auto* content = new QWidget;
@@ -118,17 +142,19 @@ void IncidentBoardView::showBoard(const IncidentBoard& board, const std::string&
         label->setText(text);
         column->addWidget(label);
     };
-    addLabel(tr("An open tile shows only the complaint. To solve it, repair its cause and name it."), "muted");
-    int number = 0;
+    addLabel(
+        tr("To solve a case, repair its cause and point to the evidence. Each variant of a case has another cause."),
+        "muted");
     for (const auto& level : board.levels) {
         column->addSpacing(boardTileGap);
         addLabel(sanitizeLine(level.heading), "section");
         auto* tiles = new QWidget(content);
         auto* flow = new FlowLayout(tiles, boardTileGap, boardTileGap);
         for (const auto& tile : level.tiles) {
-            auto* button = new IncidentTileButton(tile, tile.causeId == markedCause, tiles);
-            button->setObjectName(QStringLiteral("incidentTile:%1").arg(++number));
-            connect(button, &QAbstractButton::clicked, this, [this, id = tile.causeId] { Q_EMIT tileChosen(id); });
+            auto* button = new IncidentTileButton(tile, tiles);
+            button->setObjectName(QStringLiteral("incidentTile:%1").arg(tile.caseIndex + 1));
+            connect(
+                button, &QAbstractButton::clicked, this, [this, index = tile.caseIndex] { Q_EMIT tileChosen(index); });
             flow->addWidget(button);
         }
         column->addWidget(tiles);

@@ -19,11 +19,10 @@ public:
 
     /// Adds a button beside the heading.
     QPushButton* addButton(const char* name, const QString& text);
-    /// Outlines the tile of `markedCause`, if there is one.
-    void showBoard(const IncidentBoard& board, const std::string& markedCause = {});
+    void showBoard(const IncidentBoard& board);
 
 Q_SIGNALS:
-    void tileChosen(const std::string& causeId);
+    void tileChosen(std::size_t caseIndex);
 
 private:
     QLayout* m_headingRow = nullptr;

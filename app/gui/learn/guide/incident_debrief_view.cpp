@@ -7,43 +7,12 @@
 #include "gui/kit/widgets/widget_factories.h"
 #include "gui/kit/widgets/wrap_label.h"
 #include "gui/learn/guide/command_card.h"
-#include "gui/learn/guide/pager_card.h"
+#include "gui/learn/report/takeaway_view.h"
 #include "lab/words/incident_words.h"
 
-#include <QFrame>
-#include <QHBoxLayout>
-#include <QPainter>
-#include <QPushButton>
 #include <QVBoxLayout>
 
 namespace halab::app {
-
-namespace {
-
-/// A removed or added line of a repair. Its sign says the same as its colour.
-class RepairLineLabel : public WrapLabel {
-public:
-    RepairLineLabel(const std::string& line, bool isAdded, QWidget* parent)
-        : WrapLabel(parent)
-        , m_isAdded(isAdded)
-    {
-        setFont(Theme::mono(0.95));
-        setText(addCodeBreakHints(sanitizeLine((isAdded ? "+ " : "- ") + line)));
-    }
-
-protected:
-    void paintEvent(QPaintEvent* event) override
-    {
-        const auto& theme = Theme::instance();
-        QPainter(this).fillRect(rect(), theme.soft(m_isAdded ? theme.colors().ok : theme.colors().alert));
-        WrapLabel::paintEvent(event);
-    }
-
-private:
-    bool m_isAdded;
-};
-
-} // namespace
 
 IncidentDebriefView::IncidentDebriefView(const lab::IncidentReport& report, QWidget* parent)
     : QWidget(parent)
@@ -59,12 +28,14 @@ IncidentDebriefView::IncidentDebriefView(const lab::IncidentReport& report, QWid
         heading->setProperty("role", "ok");
     m_column->addWidget(heading);
     addText(report.answerVerdict);
-    addPagers(report);
     for (const auto& fault : report.faults)
         addText(fault.explanation);
-    addRepairs(report);
-    for (const auto& fault : report.faults)
+    addLabRepair(report);
+    for (const auto& fault : report.faults) {
+        if (report.faults.size() > 1)
+            m_column->addWidget(makePlainLabel(sanitizeLine(fault.title), "section", this));
         addProof(fault);
+    }
 }
 
 void IncidentDebriefView::addText(const std::string& markdown)
@@ -77,68 +48,15 @@ void IncidentDebriefView::addText(const std::string& markdown)
     m_column->addWidget(label);
 }
 
-void IncidentDebriefView::addSectionTitle(const QString& title)
+void IncidentDebriefView::addLabRepair(const lab::IncidentReport& report)
 {
-    auto* label = makePlainLabel(title, "section", this);
-    m_column->addWidget(label);
-}
-
-void IncidentDebriefView::addPagers(const lab::IncidentReport& report)
-{
-    auto* row = new QHBoxLayout;
-    row->setSpacing(4);
-    m_column->addLayout(row);
-    auto* before = new PagerCard(this);
-    before->setObjectName(QStringLiteral("pagerBefore"));
-    before->showOutage(tr("Before"), report.firstOutage, false);
-    row->addWidget(before, 1);
-    if (!report.latestTry || report.outcome == lab::IncidentReport::Outcome::GivenUp)
-        return;
-    auto* after = new PagerCard(this);
-    after->setObjectName(QStringLiteral("pagerAfter"));
-    after->showOutage(tr("After your repair"), *report.latestTry, true);
-    row->addWidget(after, 1);
-}
-
-void IncidentDebriefView::addRepairs(const lab::IncidentReport& report)
-{
-    if (report.ownRepair.isEmpty()) {
-        addSectionTitle(tr("OUR REPAIR"));
-        addRepairBox(report.labRepair, "labRepair");
-        return;
-    }
-    addSectionTitle(lab::isSameRepair(report) ? tr("YOUR REPAIR, WHICH IS ALSO OURS") : tr("YOUR REPAIR"));
-    addRepairBox(report.ownRepair, "ownRepair");
-    if (lab::isSameRepair(report))
-        return;
-    auto* showOurs = new QPushButton(tr("Show our repair"), this);
-    showOurs->setObjectName(QStringLiteral("showLabRepair"));
-    showOurs->setProperty("kind", "link");
-    m_column->addWidget(showOurs, 0, Qt::AlignLeft);
-    auto* ours = addRepairBox(report.labRepair, "labRepair");
-    ours->hide();
-    connect(showOurs, &QPushButton::clicked, ours, [ours] { ours->setHidden(!ours->isHidden()); });
-}
-
-QWidget* IncidentDebriefView::addRepairBox(const lab::RepairSummary& repair, const char* name)
-{
-    auto* box = new QFrame(this);
-    box->setObjectName(QLatin1String(name));
-    box->setProperty("card", "true");
-    auto* lines = new QVBoxLayout(box);
-    lines->setContentsMargins(12, 8, 12, 8);
-    lines->setSpacing(1);
-    for (const auto& hunk : repair.hunks) {
-        lines->addWidget(makePlainLabel(sanitizeLine(lab::describeHunkPlace(hunk)), "muted", box));
-        for (const auto& line : hunk.removed)
-            lines->addWidget(new RepairLineLabel(line, false, box));
-        for (const auto& line : hunk.added)
-            lines->addWidget(new RepairLineLabel(line, true, box));
-    }
+    const auto& repair = report.labRepair;
+    m_column->addWidget(makePlainLabel(
+        lab::isSameRepair(report) ? tr("YOUR REPAIR, WHICH IS ALSO OURS") : tr("OUR REPAIR"), "section", this));
+    if (!repair.hunks.empty())
+        m_column->addWidget(makeChangePanel(lab::listRepairLines(repair), this));
     if (!repair.commands.empty())
-        lines->addWidget(makePlainLabel(sanitizeLine(joined(repair.commands)), "muted", box));
-    m_column->addWidget(box);
-    return box;
+        m_column->addWidget(makePlainLabel(sanitizeLine(joined(repair.commands)), "", this));
 }
 
 void IncidentDebriefView::addProof(const lab::IncidentFault& fault)

@@ -8,8 +8,8 @@ class QVBoxLayout;
 
 namespace halab::app {
 
-/// The debrief of a finished incident in the FinishCard: its cause, the pager before and after, both repairs and the
-/// proof.
+/// The debrief of a finished incident in the FinishCard: its cause, the lab's repair and the proof. The
+/// TakeawayView beside it has the student's runs and repair.
 class IncidentDebriefView : public QWidget {
     Q_OBJECT
 
@@ -18,10 +18,7 @@ public:
 
 private:
     void addText(const std::string& markdown);
-    void addSectionTitle(const QString& title);
-    void addPagers(const lab::IncidentReport& report);
-    void addRepairs(const lab::IncidentReport& report);
-    QWidget* addRepairBox(const lab::RepairSummary& repair, const char* name);
+    void addLabRepair(const lab::IncidentReport& report);
     void addProof(const lab::IncidentFault& fault);
 
     QVBoxLayout* m_column;

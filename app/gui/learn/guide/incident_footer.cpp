@@ -16,6 +16,7 @@ IncidentFooter::IncidentFooter(QWidget* parent)
     : QWidget(parent)
     , m_pager(new PagerCard(this))
     , m_playButton(new QPushButton(this))
+    , m_evidenceButton(new QPushButton(tr("Point to the evidence"), this))
     , m_buttons(new QWidget(this))
 {
     constexpr int gap = 6;
@@ -31,6 +32,8 @@ IncidentFooter::IncidentFooter(QWidget* parent)
     m_nextButton = addButton("incidentNext", tr("Next incident"), &IncidentFooter::nextIncidentRequested);
     m_nextButton->setProperty("kind", "primary");
     addButton("incidentReplay", tr("Watch what happened"), &IncidentFooter::replayRequested);
+    addButton("incidentBoardButton", tr("All cases"), &IncidentFooter::boardRequested);
+    connect(m_evidenceButton, &QPushButton::clicked, this, &IncidentFooter::evidenceRequested);
     m_playButton->setObjectName(QStringLiteral("incidentPlay"));
     m_playButton->setProperty("kind", "primary");
     connect(m_playButton, &QPushButton::clicked, this, &IncidentFooter::playRequested);
@@ -38,6 +41,7 @@ IncidentFooter::IncidentFooter(QWidget* parent)
     column->setContentsMargins(14, gap, 14, gap + 2);
     column->addWidget(m_pager);
     column->addWidget(m_playButton);
+    column->addWidget(m_evidenceButton);
     column->addWidget(m_buttons);
     hide();
 }
@@ -48,8 +52,10 @@ void IncidentFooter::showGuide(const lab::GuideView& guide)
     const bool isOpen = report && !guide.finished && !report->asksForCause;
     m_pager->setVisible(isOpen && !m_isCompact);
     m_playButton->setVisible(isOpen && m_hasButtons);
+    m_evidenceButton->setVisible(report && !report->evidencePrompt.empty() && m_hasButtons);
     m_buttons->setVisible(report && guide.finished && m_hasButtons);
-    setVisible(!m_pager->isHidden() || !m_playButton->isHidden() || !m_buttons->isHidden());
+    setVisible(
+        !m_pager->isHidden() || !m_playButton->isHidden() || !m_evidenceButton->isHidden() || !m_buttons->isHidden());
     if (!isOpen)
         return;
     m_playButton->setText(sanitizeLabel(sanitizeLine(guide.steps.front().playButtonText)));

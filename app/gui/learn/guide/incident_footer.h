@@ -30,13 +30,16 @@ public:
 Q_SIGNALS:
     void nextIncidentRequested();
     void replayRequested();
+    void boardRequested();
     void playRequested();
+    void evidenceRequested();
 
 private:
     void showPager(const lab::IncidentReport& report);
 
     PagerCard* m_pager;
     QPushButton* m_playButton;
+    QPushButton* m_evidenceButton;
     QWidget* m_buttons;
     QPushButton* m_nextButton = nullptr;
     int m_pageCount = 0; ///< Of the latest try.

@@ -35,6 +35,7 @@ QWidget* makeRunPanel(const TakeawayCard::Run& run, QWidget* parent)
         label->setFont(Theme::font(1.1, QFont::DemiBold));
         header->addWidget(label, label == result ? 2 : 1);
     }
+    result->setHidden(result->text().isEmpty());
     Lanes lanes{.labStart = run.labStart, .from = run.from, .to = run.to};
     for (const auto& row : run.rows)
         lanes.rows.push_back(makeStoryLane(row, run.from, run.to));
@@ -48,6 +49,8 @@ QWidget* makeRunPanel(const TakeawayCard::Run& run, QWidget* parent)
     static_cast<QBoxLayout*>(panel->layout())->addStretch(1);
     return panel;
 }
+
+} // namespace
 
 QWidget* makeChangePanel(const std::vector<lab::SceneLine>& lines, QWidget* parent)
 {
@@ -65,8 +68,6 @@ QWidget* makeChangePanel(const std::vector<lab::SceneLine>& lines, QWidget* pare
     }
     return panel;
 }
-
-} // namespace
 
 TakeawayView::TakeawayView(const TakeawayCard& card, const QString& heading, QWidget* parent)
     : QFrame(parent)
@@ -90,9 +91,9 @@ TakeawayView::TakeawayView(const TakeawayCard& card, const QString& heading, QWi
     if (!card.changedLines.empty()) {
         column->addWidget(makePlainLabel(tr("YOUR CHANGE"), "section", this));
         column->addWidget(makeChangePanel(card.changedLines, this));
-    } else if (!card.moves.empty()) {
-        column->addWidget(makePlainLabel(tr("Your actions: %1").arg(sanitizeLine(card.moves)), "", this));
     }
+    if (!card.moves.empty())
+        column->addWidget(makePlainLabel(tr("Your actions: %1").arg(sanitizeLine(card.moves)), "", this));
 }
 
 void TakeawayView::resizeEvent(QResizeEvent* event)

@@ -267,7 +267,7 @@ void LabOpener::show(QWidget* page, const QString& title, const PageLocation& lo
 
 std::optional<LabInfo> LabOpener::nextExercise() const
 {
-    if (const auto snapshot = m_controller.snapshot(); snapshot && snapshot->guide.incident)
+    if (const auto snapshot = m_controller.snapshot(); snapshot && snapshot->guide.incident && snapshot->guide.finished)
         if (auto teaching = m_list.find(QString::fromStdString(snapshot->guide.incident->exercise)))
             return teaching;
     QList<LabProgress> progress;

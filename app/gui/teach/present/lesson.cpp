@@ -99,6 +99,8 @@ void addIncidentCause(Lesson& lesson, const lab::Exercise& exercise)
         faults << toSendableText(fault.title, exercise) + QStringLiteral(". ") +
                 toSendableText(fault.explanation, exercise);
     lesson.cause = faults.join(u'\n');
+    lesson.steps.front().questions.removeIf(
+        [](const Lesson::Question& question) { return question.id == QLatin1String(lab::Incident::evidenceQuestion); });
     for (auto& question : lesson.steps.front().questions) {
         question.isPrediction = true;
         for (const auto& [id, choices] : incident.answers)

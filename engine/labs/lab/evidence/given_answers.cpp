@@ -10,6 +10,8 @@ namespace halab::lab {
 
 bool isRightAnswer(const Question& question, const std::string& value, const Evidence& evidence)
 {
+    if (question.asksForLine)
+        return true;
     if (question.choices.empty()) {
         double number = 0;
         return goParseFloat(value, number) && number >= question.min && number <= question.max;

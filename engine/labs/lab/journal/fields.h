@@ -132,6 +132,8 @@ template <class Io> void fields(Io& io, SavedRun& run)
     io("open_edits", run.openEdits);
     io("failed_with_edits", run.hasFailedWithEdits);
     io("edits_include_loads", run.editsIncludeLoads);
+    io("earlier_hints", run.earlierAttempts.hintCount);
+    io("has_seen_cause", run.earlierAttempts.hasSeenCause);
 }
 
 template <class Io> void fields(Io& io, JournalPosition& place)

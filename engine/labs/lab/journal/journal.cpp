@@ -44,7 +44,8 @@ template <class T> bool isDefaultValue(const T& value)
     else if constexpr (std::is_same_v<T, http::Headers>)
         return value.all().empty();
     else if constexpr (std::is_same_v<T, SavedRun>)
-        return value.steps.empty() && value.shownHints.empty() && value.openEdits.empty();
+        return value.steps.empty() && value.shownHints.empty() && value.openEdits.empty() &&
+            value.earlierAttempts == EarlierAttempts();
     else
         return value == T{};
 }

@@ -2,7 +2,6 @@
 
 #include "alertmanager/server.h"
 #include "base/gotext.h"
-#include "base/i18n.h"
 #include "base/json.h"
 #include "base/rfc3339.h"
 #include "base/text.h"
@@ -27,7 +26,7 @@ constexpr Duration alertTravelTime = std::chrono::milliseconds{100};
 /// Real programs get this time to resolve the alerts of an earlier outage.
 constexpr Duration programRestTime = std::chrono::seconds{8};
 constexpr Duration silenceRequestTimeout = std::chrono::seconds{1};
-/// The copy runs this long before its outage, so that it has scraped each target and noticed each blocked peer.
+/// The copy runs this long before its first outage, so that it has scraped each target and noticed each blocked peer.
 constexpr Duration copyWarmUp = std::chrono::seconds{15};
 constexpr std::size_t copiedSilencesMax = 50;
 
@@ -73,21 +72,6 @@ std::vector<Action> makeFaultActions(FaultState state)
         out.emplace_back().kind = Action::Kind::Fault;
         out.back().command = std::move(command);
     }
-    return out;
-}
-
-/// Returns a trial with the outage and the checks of the incident's step.
-ScriptedTrial makeOutageTrial(const Step& step)
-{
-    ScriptedTrial out;
-    out.step.id = "trial";
-    out.step.title = I18n::tr("The same outage, on freshly started servers");
-    out.step.kind = stepKindNamed("do");
-    out.step.anchor = step.anchor;
-    const auto begin = std::ranges::find(step.play, Action::Kind::BeginTry, &Action::kind);
-    out.step.solve.assign(std::next(begin), step.play.end());
-    std::ranges::copy_if(step.checks, std::back_inserter(out.step.checks),
-        [](const Check& check) { return !check.predicate->requiredDrill() && !check.predicate->question(); });
     return out;
 }
 
@@ -161,16 +145,13 @@ DrillWish IncidentTry::adaptDrill(DrillWish request) const
 {
     if (!m_state)
         return request;
-    auto outage = makeOutageTrial(m_session.exercise().steps.front());
-    outage.state = m_state;
-    outage.state->emplace_back().duration = copyWarmUp;
-    std::vector trials{std::make_shared<const ScriptedTrial>(std::move(outage))};
-    for (const auto& written : request.scriptedTrials) {
+    for (auto& written : request.scriptedTrials) {
         auto trial = *written;
-        trial.state = m_state;
-        trials.push_back(std::make_shared<const ScriptedTrial>(std::move(trial)));
+        auto& state = trial.state.emplace(*m_state);
+        if (trial.outages)
+            state.emplace_back().duration = copyWarmUp;
+        written = std::make_shared<const ScriptedTrial>(std::move(trial));
     }
-    request.scriptedTrials = std::move(trials);
     return request;
 }
 

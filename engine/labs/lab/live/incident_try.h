@@ -23,7 +23,7 @@ public:
     /// Waits for nodes that are starting or stopping, and clears their alerts. Then records kind::tryStarted, reads the
     /// state, and calls `done`.
     void begin(std::function<void()> done);
-    /// Returns `request` with the state of the latest try, and with the incident's own outage as its first trial.
+    /// Returns `request` with the state of the latest try in each scripted trial.
     DrillWish adaptDrill(DrillWish request) const;
 
 private:

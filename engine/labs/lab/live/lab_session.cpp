@@ -10,6 +10,7 @@
 #include "exercise/vocabulary.h"
 #include "host/fast_forward.h"
 #include "host/vocabulary.h"
+#include "lab/live/incident_record.h"
 #include "lab/live/incident_try.h"
 #include "lab/live/outside_access.h"
 #include "lab/live/real_evidence.h"
@@ -186,7 +187,9 @@ LabSession::LabSession(SessionOptions options, Exercise exercise, std::unique_pt
             [this](const RunnerCommand& order) {
                 if (m_recorder)
                     m_recorder->record(order);
-            }};
+            },
+        .evidenceLines = [this] { return m_incidentRecord->lines(); },
+        .earlierAttempts = m_options.resume.earlierAttempts};
     m_runner = std::make_unique<Runner>(m_exercise, runner, m_recorder ? *m_recorder : static_cast<Evidence&>(*this),
         [this](std::string_view kind, Fields fields) { return m_student->trace().record(kind, std::move(fields)); });
     const auto resolve = [this](const std::string& text) { return resolveName(text, *this); };
@@ -196,6 +199,7 @@ LabSession::LabSession(SessionOptions options, Exercise exercise, std::unique_pt
             pauseForScene();
     });
     if (m_exercise.incident) {
+        m_incidentRecord = std::make_unique<IncidentRecord>(*this, *m_fleet, *m_student);
         m_incidentTry = std::make_unique<IncidentTry>(*this, *m_fleet, *m_student);
         m_autopilot->setTryHooks([this](std::function<void()> done) { m_incidentTry->begin(std::move(done)); },
             [this](DrillWish request) { return m_incidentTry->adaptDrill(std::move(request)); });
@@ -217,6 +221,7 @@ LabSession::~LabSession()
     m_demo.reset();
     m_autopilot.reset();
     m_incidentTry.reset();
+    m_incidentRecord.reset();
     m_fired.reset();
     m_calls.clear();
     m_runner.reset();
@@ -276,6 +281,8 @@ void LabSession::noteEvent(const Event& event)
     if (!m_stops)
         return;
     m_view->onEvent(event);
+    if (m_incidentRecord)
+        m_incidentRecord->onEvent(event);
     // In real time, repeated scrape failures are ignored, because the first failure also has its own event. In a
     // simulation they must still trigger a poll, because a replay has to send the same requests as the original run.
     const bool isNews = !session_detail::isNoise(event.kind) && (event.kind != kind::scrapeFailed || isVirtual());
@@ -469,6 +476,7 @@ Snapshot LabSession::fullSnapshot()
     out.guide.finishText = m_view->withPublishedAddresses(std::move(out.guide.finishText));
     if (out.guide.incident && out.guide.finished) {
         auto report = *out.guide.incident->report;
+        report.story = m_incidentRecord->finishStory();
         for (auto& fault : report.faults)
             fault.proofCommand = m_view->withPublishedAddresses(std::move(fault.proofCommand));
         out.guide.incident->report = std::make_shared<const IncidentReport>(std::move(report));

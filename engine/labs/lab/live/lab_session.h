@@ -24,6 +24,7 @@
 
 namespace halab::lab {
 
+class IncidentRecord;
 class IncidentTry;
 class OutsideAccess;
 
@@ -148,6 +149,7 @@ private:
     std::optional<Event> m_preparedStepStart; ///< The demo gets this event only when the step has been prepared.
     std::unique_ptr<PostedAlerts> m_fired; ///< by hand
     std::unique_ptr<IncidentTry> m_incidentTry; ///< nullptr unless the lab has an incident.
+    std::unique_ptr<IncidentRecord> m_incidentRecord; ///< Likewise.
     std::unique_ptr<StopPoints> m_stops;
     std::unique_ptr<OutsideAccess> m_outside;
     std::unique_ptr<StepOutcomes> m_outcomes;

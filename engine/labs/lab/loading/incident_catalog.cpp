@@ -41,6 +41,29 @@ void completeCauseNames(
     }
 }
 
+std::vector<IncidentCase> listCases(const yaml::Node& section, std::vector<IncidentCause> causes,
+    const std::map<std::string, std::string>& complaintNames)
+{
+    std::ranges::sort(causes, {}, [](const IncidentCause& cause) { return rankCause(cause.id, 0); }); // tells nothing
+    std::vector<IncidentCase> out;
+    static const yaml::Node none;
+    const auto valueOf = [](const yaml::Node& map, const char* key) -> const yaml::Node& {
+        return map.find(key) != nullptr ? *map.find(key) : none;
+    };
+    for (const auto& [id, entry] : valueOf(section, "cases").members) {
+        const auto others = std::ranges::stable_partition(
+            causes, [&](const IncidentCause& cause) { return cause.caseId == id.scalar; });
+        if (others.begin() != causes.begin())
+            out.push_back({.title = valueOf(entry, "title").scalar,
+                .story = valueOf(entry, "story").scalar,
+                .variants = {causes.begin(), others.begin()}});
+        causes.erase(causes.begin(), others.begin());
+    }
+    for (const auto& cause : causes)
+        out.push_back({.title = complaintNames.at(cause.id), .story = {}, .variants = {cause}});
+    return out;
+}
+
 } // namespace
 
 std::vector<std::string> listCauseIds(const Disk& disk, const std::string& labFolder)
@@ -64,6 +87,7 @@ Result<CauseFile> CauseFile::read(LabFiles& files, const std::string& labFolder,
     HALAB_TRY(root);
     CauseFile out{.cause = {.id = id}, .path = path, .root = std::move(*root)};
     out.cause.exercise = out.scalar("exercise");
+    out.cause.caseId = out.scalar("case");
     out.cause.firstNumber = parseCauseNumber<std::uint64_t>(out.scalar("first_number"));
     out.cause.level = parseCauseNumber<int>(out.scalar("level"));
     return out;
@@ -96,18 +120,24 @@ Result<IncidentCatalog> loadIncidentCatalog(const Disk& disk, const std::string&
             out.levels.push_back(shown(level.scalar));
     out.levels.resize(std::max<std::size_t>(1, out.levels.size()));
     std::map<std::string, std::vector<std::string>> faults;
+    std::map<std::string, std::string> complaintNames;
     for (const auto& id : ids) {
         const auto causeFile = CauseFile::read(files, labFolder, id);
         HALAB_TRY(causeFile);
         auto& cause = out.causes.emplace_back(causeFile->cause);
         cause.level = std::clamp(cause.level, 1, static_cast<int>(out.levels.size()));
         cause.name = shown(causeFile->scalar("name"));
-        cause.complaintName = shown(findComplaintName(*section, causeFile->scalar("complaint")));
+        complaintNames[id] = findComplaintName(*section, causeFile->scalar("complaint"));
         if (const auto* parts = causeFile->root.find("faults"))
             for (const auto& part : parts->items)
                 faults[id].push_back(part.scalar);
     }
     completeCauseNames(out.causes, faults);
+    out.cases = listCases(*section, out.causes, complaintNames);
+    for (auto& one : out.cases) {
+        one.title = shown(one.title);
+        one.story = shown(one.story);
+    }
     return out;
 }
 

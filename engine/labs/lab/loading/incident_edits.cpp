@@ -9,6 +9,7 @@ namespace halab::lab::loading {
 
 namespace {
 
+/// Appends `replacement` if `text` is empty.
 Status replaceInNodeFile(
     NodeSpec& node, const std::string& name, const std::string& text, const std::string& replacement)
 {
@@ -16,7 +17,7 @@ Status replaceInNodeFile(
         node.files, [&](const auto& entry) { return entry.first == name || entry.first.ends_with('/' + name); });
     if (file == node.files.end())
         return fail(ErrorKind::NotFound, node.name + " has no file “" + name + "”");
-    const auto at = file->second.find(text);
+    const auto at = text.empty() ? file->second.size() : file->second.find(text);
     if (at == std::string::npos || at != file->second.rfind(text))
         return fail(ErrorKind::InvalidInput, "“" + text + "” must occur exactly once in " + name + " of " + node.name);
     node.originalFiles[file->first] = file->second.replace(at, text.size(), replacement);
@@ -42,6 +43,9 @@ void applyIncidentEdit(const yaml::Node& edit, std::vector<NodeSpec>& nodes, Rea
     std::string file, text, replacement;
     if (const auto* arguments = fields.optional("args")) {
         readFlagChanges(*arguments, flags, reading);
+    } else if (fields.string("append", replacement)) {
+        if (fields.required("file") == nullptr || !fields.string("file", file))
+            return;
     } else {
         for (const auto& [key, value] : {std::pair{"file", &file}, {"replace", &text}, {"with", &replacement}})
             if (fields.required(key) == nullptr || !fields.string(key, *value))

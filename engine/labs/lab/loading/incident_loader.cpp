@@ -63,6 +63,14 @@ void readFaultDebrief(MapReader& fields, IncidentFault& fault, Reading& reading)
         proof.string("repaired", fault.repairedOutput);
         proof.finish();
     }
+    std::vector<std::string> patterns;
+    fields.strings("evidence", patterns);
+    for (const auto& pattern : patterns) {
+        if (auto regex = Regex::compile(pattern))
+            fault.evidence.push_back(std::move(*regex));
+        else
+            reading.complain(*fields.node().find("evidence"), regex.error().message);
+    }
 }
 
 } // namespace
@@ -78,10 +86,9 @@ void IncidentLoader::readSection(const yaml::Node& root)
 {
     MapReader fields(m_section, "“incidents”", m_reading);
     m_names.read(fields, m_incident.number, m_reading);
-    m_causeNames = m_names.withServers(pickForIncident(m_incident.number, "servers", 2) == 1);
     fields.required("complaints");
     fields.required("stages");
-    for (const auto* key : {"oddities", "variants", "questions"})
+    for (const auto* key : {"oddities", "variants", "questions", "cases"})
         fields.optional(key);
     fields.integer("hint_cost", m_hintCost, 0, 100);
     if (std::vector<std::string> levels; fields.strings("levels", levels))
@@ -150,6 +157,24 @@ Result<const yaml::Node*> IncidentLoader::findEntry(const CauseFile& file, const
         failInCause(file, key, "“" + std::string(key) + "” of a cause must be one of: " + names).error());
 }
 
+Status IncidentLoader::readCase()
+{
+    if (m_cause.cause.caseId.empty())
+        return {};
+    const auto entry = findEntry(m_cause, "case", "cases");
+    HALAB_TRY(entry);
+    m_case = **entry;
+    MapReader fields(m_case, "a case", m_reading);
+    for (const auto& [key, value] : {std::pair{"title", &m_incident.caseTitle}, {"story", &m_incident.story}})
+        if (fields.required(key) != nullptr)
+            fields.text(key, *value);
+    if (std::vector<std::string> names; fields.strings("names", names) && !m_names.useRow(names))
+        m_reading.complain(m_case, "“names” of a case must be as long as the rows in “names” of “incidents”");
+    fields.optional("edits");
+    fields.finish();
+    return {};
+}
+
 Status IncidentLoader::mergeVariant(yaml::Node& root)
 {
     if (m_cause.root.find("variant") == nullptr)
@@ -187,10 +212,15 @@ void IncidentLoader::mergeQuestions(yaml::Node& step)
 {
     const auto* questions = m_section.find("questions");
     const auto* answers = m_cause.root.find("answers");
-    if (questions == nullptr || answers == nullptr || step.find("checks") == nullptr)
+    if (questions == nullptr || step.find("checks") == nullptr)
         return;
+    const auto hasEvidence = [](const CauseFile& fault) { return fault.root.find("evidence") != nullptr; };
+    const auto isAnswered = [&](const std::string& id) {
+        return (answers != nullptr && answers->find(id) != nullptr) ||
+            (id == Incident::evidenceQuestion && std::ranges::all_of(m_faults, hasEvidence));
+    };
     for (const auto& check : questions->items)
-        if (const auto* id = check.find("id"); id != nullptr && answers->find(id->scalar) != nullptr)
+        if (const auto* id = check.find("id"); id != nullptr && isAnswered(id->scalar))
             memberToEdit(step, "checks").items.push_back(m_names.rename(check));
 }
 
@@ -200,6 +230,8 @@ Status IncidentLoader::prepare(const Disk& disk, LabFiles& files, yaml::Node& ro
     readSection(root);
     HALAB_TRY(selectCauseFile(disk, files));
     HALAB_TRY(readFaultFiles(files));
+    HALAB_TRY(readCase());
+    m_causeNames = m_names.withServers(pickForIncident(m_incident.number, "servers", 2) == 1);
     root = m_names.rename(std::move(root));
     HALAB_TRY(mergeVariant(root));
     auto& step = memberToEdit(root, "steps").items.front();
@@ -230,7 +262,7 @@ Status IncidentLoader::readCauseFile(const CauseFile& file, const std::function<
 /// Validates the keys that prepare() and the IncidentCatalog have used.
 void IncidentLoader::readSelection(MapReader& fields) const
 {
-    for (const auto* key : {"complaint", "variant", "exercise", "faults", "answers"})
+    for (const auto* key : {"case", "complaint", "variant", "exercise", "faults", "answers"})
         fields.optional(key);
     int number = 0;
     fields.integer("level", number, 1, m_levelCount);
@@ -292,6 +324,10 @@ void IncidentLoader::plantVariant()
         fields.optional("nodes");
         applyIncidentEdits(fields, m_exercise.nodes, m_reading);
         fields.finish();
+    }
+    if (!m_cause.cause.caseId.empty()) {
+        MapReader fields(m_case, "a case", m_reading);
+        applyIncidentEdits(fields, m_exercise.nodes, m_reading);
     }
     m_incident.plannedLinks = wiringOf(m_exercise);
     std::erase_if(m_incident.plannedLinks, [&](const LinkView& link) { // self-monitoring is not on the way of an alert
@@ -398,7 +434,10 @@ void IncidentLoader::addOutage(std::vector<Action> causeSetup)
 void IncidentLoader::addSolution()
 {
     auto solution = m_incident.repair;
-    for (const auto& [question, choices] : m_incident.answers) {
+    auto answers = m_incident.answers;
+    if (const auto* question = m_exercise.question(Incident::evidenceQuestion); question && question->asksForLine)
+        answers.push_back({.question = question->id, .choices = {m_incident.faults.front().proofOutput}});
+    for (const auto& [question, choices] : answers) {
         auto& answer = solution.emplace_back();
         answer.kind = Action::Kind::Answer;
         answer.keyword = "answer";

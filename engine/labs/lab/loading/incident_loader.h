@@ -32,6 +32,7 @@ private:
     Status readFaultFiles(LabFiles& files);
     /// Returns the entry of `incidents.SECTION` that `key` of `file` names, or an error in that file.
     Result<const yaml::Node*> findEntry(const CauseFile& file, const char* key, const char* section) const;
+    Status readCase();
     Status mergeVariant(yaml::Node& root);
     Status mergeComplaint(yaml::Node& step);
     void mergeQuestions(yaml::Node& step);
@@ -57,7 +58,7 @@ private:
     IncidentNames m_causeNames; ///< m_names, and the servers as this incident swaps them.
     CauseFile m_cause;
     std::vector<CauseFile> m_faults; ///< The files that `faults` of the cause names, or else the cause itself.
-    yaml::Node m_section, m_variant, m_outage;
+    yaml::Node m_section, m_case, m_variant, m_outage;
     int m_hintCost = 0, m_levelCount = 1;
 };
 

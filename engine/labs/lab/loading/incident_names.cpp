@@ -51,8 +51,19 @@ void IncidentNames::read(MapReader& fields, std::uint64_t number, Reading& readi
     const auto width =
         std::clamp<std::size_t>(names->items.empty() ? 0 : names->items.front().items.size(), 1, nameColumnsMax);
     const auto rows = readNameRows(*names, width, reading);
-    for (std::size_t i = 0; !rows.empty() && i < width; ++i)
-        m_replacements[rows.front()[i]] = rows[pickForIncident(number, "names", rows.size())][i];
+    if (rows.empty())
+        return;
+    m_writtenNames = rows.front();
+    useRow(rows[pickForIncident(number, "names", rows.size())]);
+}
+
+bool IncidentNames::useRow(const std::vector<std::string>& row)
+{
+    if (row.size() != m_writtenNames.size())
+        return false;
+    for (std::size_t i = 0; i < row.size(); ++i)
+        m_replacements[m_writtenNames[i]] = row[i];
+    return true;
 }
 
 IncidentNames IncidentNames::withServers(bool isSwapped) const

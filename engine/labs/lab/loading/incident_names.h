@@ -20,6 +20,8 @@ class IncidentNames {
 public:
     /// Reads `names` and `swaps`, and selects the row of `names` for this incident.
     void read(MapReader& fields, std::uint64_t number, Reading& reading);
+    /// Selects `row` instead. Returns false if it has another length than the rows of `names`.
+    bool useRow(const std::vector<std::string>& row);
     /// Returns these names together with those of `swaps`, which change places if `isSwapped`.
     IncidentNames withServers(bool isSwapped) const;
 
@@ -31,6 +33,7 @@ public:
     const std::map<std::string, std::string>& replacements() const { return m_replacements; }
 
 private:
+    std::vector<std::string> m_writtenNames;
     std::map<std::string, std::string> m_replacements;
     std::vector<std::vector<std::string>> m_swaps;
 };

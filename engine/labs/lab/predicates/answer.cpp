@@ -1,5 +1,5 @@
 // The predicate `answer`, which asks the student a question. Its forms are {id, ask, choices, is, instead, wrong,
-// truth, was …}, {id, ask, choices, all_of, places …} and {id, ask, range}.
+// truth, was …}, {id, ask, choices, all_of, places …}, {id, ask, range} and {id, ask, line}.
 
 #include "host/vocabulary.h"
 #include "lab/evidence/given_answers.h"
@@ -191,6 +191,7 @@ public:
         if (m_question.requiresAllCorrect && (node.find("is") || node.find("one_of") || node.find("truth")))
             reading.complain(*node.find("all_of"), "“all_of” cannot be combined with “is”, “one_of” or “truth”");
         readAnswerRange(fields, m_question, reading);
+        fields.boolean("line", m_question.asksForLine);
         if (const auto* wrong = fields.optional("wrong"); wrong && wrong->kind == yaml::Node::Kind::Map) {
             for (const auto& [choice, feedback] : wrong->members)
                 readText(feedback, "the feedback to “" + choice.scalar + "”", reading,
@@ -205,7 +206,7 @@ public:
         fields.finish();
 
         const bool isNumber = m_question.max > m_question.min;
-        if (isNumber == !m_question.choices.empty())
+        if (int(isNumber) + int(!m_question.choices.empty()) + int(m_question.asksForLine) != 1)
             reading.complain(node, "an “answer” predicate needs either “choices” or a “range”");
         const auto kind = m_question.outcome.kind;
         if (kind != PredictionOutcome::Kind::None && (kind == PredictionOutcome::Kind::Choice) == isNumber)

@@ -14,6 +14,7 @@
 #include "lab/evidence/node_availability.h"
 #include "lab/loading/loading.h"
 #include "lab/predicates/in_use.h"
+#include "lab/predicates/notification.h"
 #include "lab/predicates/table.h"
 
 #include <algorithm>
@@ -21,6 +22,18 @@
 namespace halab::lab {
 
 namespace {
+
+PagerPromises readPagerPromises(const yaml::Node& node, Reading& reading)
+{
+    PagerPromises out;
+    MapReader fields(node, "“outages”", reading);
+    for (const auto& [key, value] : {std::pair{"paged_within", &out.pagedWithin}, {"quiet_for", &out.quietFor},
+             {"resolved_within", &out.resolvedWithin}})
+        if (fields.required(key) != nullptr && fields.duration(key, *value) && *value > std::chrono::hours{4})
+            reading.complain(node, "“" + std::string(key) + "” can be at most 4h");
+    fields.finish();
+    return out;
+}
 
 std::shared_ptr<const ScriptedTrial> readScriptedTrial(const yaml::Node& node, Reading& reading)
 {
@@ -41,13 +54,20 @@ std::shared_ptr<const ScriptedTrial> readScriptedTrial(const yaml::Node& node, R
         for (const auto& clone : clones->members)
             loading::validateNodeName(clone.key.scalar, clone.key, reading);
     }
-    if (const auto* list = fields.required("do"))
+    if (const auto* promises = fields.optional("outages"))
+        out->outages = readPagerPromises(*promises, reading);
+    else if (const auto* list = fields.required("do"))
         loading::actions(*list, step.solve, reading);
     if (const auto* anchor = fields.required("anchor"))
         loading::eventPattern(*anchor, step.anchor.emplace(), reading);
     if (const auto* list = fields.required("checks"))
         loading::checks(*list, "a check", step.checks, reading);
     fields.finish();
+    const auto* selection = step.checks.empty() ? nullptr : step.checks.front().predicate.get();
+    if (out->outages && reading.complaints.empty() &&
+        (step.anchor->node.empty() || dynamic_cast<const NotificationPredicate*>(selection) == nullptr))
+        reading.complain(
+            node, "a trial with “outages” needs “at” in its anchor, and “notification” in its first check");
     const auto needsGuide = [](const Action& action) {
         using enum Action::Kind;
         return action.kind == Drill || action.kind == Play || action.kind == Answer || action.kind == UiOpen ||

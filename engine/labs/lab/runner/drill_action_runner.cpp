@@ -173,7 +173,7 @@ DrillActionRunner::DrillActionRunner(
     if (request.scriptedTrials.empty() || !request.trials.empty())
         m_drill = std::make_unique<drill::Drill>(makeDrillCopy(copy), drillOptionsOf(request));
     for (const auto& trial : request.scriptedTrials)
-        m_scriptedLabs.push_back(std::make_shared<const Exercise>(makeTrialExercise(copy, *trial)));
+        m_scriptedLabs.emplace_back(trial, makeTrialExercise(copy, *trial));
     m_host.trace().record(kind::drillStarted, {});
     scheduleAdvance();
 }
@@ -224,13 +224,16 @@ void DrillActionRunner::advanceFailureDrill()
 
 void DrillActionRunner::advanceScriptedTrial()
 {
-    const auto copy = m_scriptedLabs.front();
+    const auto& [definition, lab] = m_scriptedLabs.front();
     if (!m_scriptedRun)
-        m_scriptedRun = std::make_unique<ScriptedTrialRun>(*copy);
+        m_scriptedRun = std::make_unique<ScriptedTrialRun>(lab, definition->outages);
     const auto result = m_scriptedRun->advance();
     if (!result)
         return;
-    const Step& trial = copy->steps.front();
+    const auto copy = std::make_shared<Exercise>(lab);
+    Step& trial = copy->steps.front();
+    if (definition->outages)
+        trial.solve = result->chosenActions;
     const bool bypassesPrometheus = std::ranges::any_of(trial.solve, [&](const Action& action) {
         return action.kind == Action::Kind::AlertPost && !postsThroughPrometheus(action, *copy);
     });

@@ -43,7 +43,8 @@ private:
     void finish();
 
     std::unique_ptr<drill::Drill> m_drill; ///< nullptr once it has ended, or if all trials are scripted.
-    std::deque<std::shared_ptr<const Exercise>> m_scriptedLabs; ///< The scripted trials that have not ended.
+    /// The scripted trials that have not ended, each with its lab.
+    std::deque<std::pair<std::shared_ptr<const ScriptedTrial>, Exercise>> m_scriptedLabs;
     std::unique_ptr<ScriptedTrialRun> m_scriptedRun; ///< The run of the first of them.
     std::vector<TrialReplay> m_replays;
     std::size_t m_runsDone = 0, m_failedCount = 0;

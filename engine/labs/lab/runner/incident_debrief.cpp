@@ -1,12 +1,8 @@
 #include "lab/runner/incident_debrief.h"
 
-#include "base/edit/line_diff.h"
 #include "base/i18n.h"
 #include "base/text.h"
-#include "cluster/nodes/faults.h"
-#include "cluster/nodes/kinds.h"
 #include "exercise/question.h"
-#include "exercise/substitute.h"
 #include "host/vocabulary.h"
 #include "lab/checks/judge.h"
 #include "lab/words/incident_words.h"
@@ -14,12 +10,13 @@
 
 #include <algorithm>
 #include <iterator>
+#include <limits>
 
 namespace halab::lab {
 
 namespace {
 
-constexpr std::size_t pagerMessagesMax = 50, repairHunksMax = 12, hunkLinesMax = 12;
+constexpr std::size_t pagerMessagesMax = 50;
 
 /// Returns the receiver whose notifications the step's first check counts, or an empty string.
 std::string findPager(const Step& step)
@@ -36,7 +33,24 @@ std::string findFirstAnswer(const std::string& question, const Evidence& evidenc
     return given != nullptr ? field::value(*given) : std::string();
 }
 
-std::string describeAnswers(const IncidentReport& report, const Evidence& evidence)
+bool hasRightChoices(const Evidence& evidence)
+{
+    const auto& answers = evidence.exercise().incident->answers;
+    std::vector<std::string> given;
+    std::ranges::transform(answers, std::back_inserter(given),
+        [&](const Incident::Answer& answer) { return findFirstAnswer(answer.question, evidence); });
+    const auto isRight = [](const std::string& choice, const Incident::Answer& answer) {
+        return std::ranges::count(answer.choices, choice) > 0;
+    };
+    std::ranges::sort(given);
+    do {
+        if (std::ranges::equal(given, answers, isRight))
+            return true;
+    } while (std::ranges::next_permutation(given).found);
+    return false;
+}
+
+std::string describeChoices(const Evidence& evidence)
 {
     const auto& exercise = evidence.exercise();
     std::vector<std::string> given, right;
@@ -46,117 +60,32 @@ std::string describeAnswers(const IncidentReport& report, const Evidence& eviden
         if (const auto answer = findFirstAnswer(id, evidence); std::ranges::count(question.choices, answer) > 0)
             given.push_back(exercise.shown(question.choiceText(answer)));
     }
-    if (given.empty() || report.outcome == IncidentReport::Outcome::GivenUp)
+    if (given.empty())
         return {};
-    if (report.outcome == IncidentReport::Outcome::Solved)
+    if (hasRightChoices(evidence))
         return formatText(I18n::tr("You named it: **%1**."), {joined(given, "; ")});
-    return formatText(I18n::tr("You said: %1. The cause was: **%2**. Its tile stays open."),
-        {joined(given, "; "), joined(right, "; ")});
-}
-
-/// Returns `nodes` with the changes of files and flags among `actions`.
-std::vector<NodeSpec> withEditsOf(const std::vector<Action>& actions, std::vector<NodeSpec> nodes)
-{
-    for (const auto& action : actions) {
-        const auto& command = action.command;
-        const auto node = std::ranges::find(nodes, command.node, &NodeSpec::name);
-        if (node == nodes.end() || !changesConfiguration(command))
-            continue;
-        node->arguments = withFlags(node->arguments, command.flags);
-        if (const auto file = node->files.find(command.file); file != node->files.end())
-            file->second = command.path.empty()
-                ? command.text
-                : replaceValue(file->second, command.path, command.text).value_or(file->second);
-    }
-    return nodes;
-}
-
-void addRepairHunk(std::vector<RepairHunk>& hunks, RepairHunk hunk)
-{
-    for (auto* lines : {&hunk.removed, &hunk.added})
-        if (lines->size() > hunkLinesMax) {
-            lines->resize(hunkLinesMax);
-            lines->back() = "…";
-        }
-    const auto same = std::ranges::find_if(
-        hunks, [&](const RepairHunk& other) { return other.removed == hunk.removed && other.added == hunk.added; });
-    if (same != hunks.end() && same->nodes.back() != hunk.nodes.front())
-        same->nodes.push_back(hunk.nodes.front());
-    else if (hunks.size() < repairHunksMax)
-        hunks.push_back(std::move(hunk));
-}
-
-/// Removes the indentation that all lines of `hunk` share, because the guide is narrow.
-void unindentHunk(RepairHunk& hunk)
-{
-    auto shared = std::string::npos;
-    for (const auto* lines : {&hunk.removed, &hunk.added})
-        for (const auto& line : *lines)
-            shared = std::min(shared, line.find_first_not_of(' '));
-    for (auto* lines : {&hunk.removed, &hunk.added})
-        for (auto& line : *lines)
-            line.erase(0, shared);
-}
-
-void addFileHunks(std::vector<RepairHunk>& hunks, const std::string& node, const std::string& path,
-    const std::string& before, const std::string& after)
-{
-    const auto oldLines = splitAt(before, '\n'), newLines = splitAt(after, '\n');
-    for (const auto& range : edit::findHunks(newLines, oldLines)) {
-        RepairHunk hunk{.location = formatText(I18n::tr("%1, line %2"),
-                            {path.substr(path.rfind('/') + 1), std::to_string(range.originalFrom + 1)}),
-            .nodes = {node},
-            .removed = {oldLines.begin() + range.originalFrom, oldLines.begin() + range.originalTo},
-            .added = {newLines.begin() + range.from, newLines.begin() + range.to}};
-        unindentHunk(hunk);
-        addRepairHunk(hunks, std::move(hunk));
-    }
-}
-
-std::vector<std::string> listMissingFlags(const NodeSpec& node, const NodeSpec& other)
-{
-    auto out = node.arguments;
-    std::erase_if(out, [&](const std::string& flag) { return std::ranges::count(other.arguments, flag) > 0; });
-    return out;
-}
-
-std::vector<RepairHunk> compareNodes(const std::vector<NodeSpec>& before, const std::vector<NodeSpec>& after)
-{
-    std::vector<RepairHunk> out;
-    for (const auto& old : before) {
-        const auto changed = std::ranges::find(after, old.name, &NodeSpec::name);
-        if (changed == after.end())
-            continue;
-        for (const auto& [path, text] : old.files)
-            if (const auto file = changed->files.find(path); file != changed->files.end() && file->second != text)
-                addFileHunks(out, old.name, path, text, file->second);
-        RepairHunk flags{.location = I18n::tr("Flags"),
-            .nodes = {old.name},
-            .removed = listMissingFlags(old, *changed),
-            .added = listMissingFlags(*changed, old)};
-        if (!flags.removed.empty() || !flags.added.empty())
-            addRepairHunk(out, std::move(flags));
-    }
-    return out;
-}
-
-std::vector<std::string> describeRepairCommands(const std::vector<Action>& repair)
-{
-    std::vector<std::string> out;
-    for (const auto& action : repair) {
-        const auto& command = action.command;
-        const auto* fault = faultNamed(command.fault);
-        if (action.kind == Action::Kind::SilenceExpire)
-            out.push_back(I18n::tr("expire the silence"));
-        else if (fault != nullptr && !fault->plannedText.empty() && !changesConfiguration(command))
-            out.push_back(formatText(I18n::tr(fault->plannedText.data()),
-                {command.otherNode.empty() ? command.node + command.machineOrZone
-                                           : formatText(I18n::tr("%1 and %2"), {command.node, command.otherNode})}));
-    }
-    return out;
+    return formatText(I18n::tr("You said: %1. The cause was: **%2**."), {joined(given, "; "), joined(right, "; ")});
 }
 
 std::string asCodeBlock(const std::string& code) { return "\n\n```\n" + code + "\n```"; }
+
+/// Shows the line that the student has pointed to. If it is no evidence, adds one that is.
+std::string describeEvidence(const IncidentReport& report, const Evidence& evidence)
+{
+    const auto& incident = *evidence.exercise().incident;
+    const auto line = findFirstAnswer(Incident::evidenceQuestion, evidence);
+    if (line.empty() || evidence.exercise().question(Incident::evidenceQuestion) == nullptr)
+        return {};
+    if (incident.isEvidence(line))
+        return "\n\n" + I18n::tr("Your evidence shows it:") + asCodeBlock(line);
+    auto out = "\n\n" + I18n::tr("This line does not show the cause:") + asCodeBlock(line);
+    if (!report.evidenceLines)
+        return out;
+    const auto example = std::ranges::find_if(
+        *report.evidenceLines, [&](const std::string& other) { return incident.isEvidence(other); });
+    return example == report.evidenceLines->end() ? out
+                                                  : out + "\n\n" + I18n::tr("This one does:") + asCodeBlock(*example);
+}
 
 std::string formatRepair(const std::string& heading, const RepairSummary& repair)
 {
@@ -202,32 +131,48 @@ OutageRecord recordOutage(const Evidence& evidence, EventId since, EventId until
     const bool isOver = recovery != nullptr && recovery->id > events.last(start->kind, isApp)->id;
     OutageRecord out{
         .start = start->at, .length = (isOver ? recovery->at : evidence.now()) - start->at, .isOver = isOver};
-    const auto pager = findPager(step);
+    out.pager = findPager(step);
     const auto& received = events.of(kind::notificationReceived);
     for (auto event = std::ranges::lower_bound(received, start->id, {}, &Event::id);
          event != received.end() && event->id < until && out.messages.size() < pagerMessagesMax; ++event)
-        if (event->node == pager)
+        if (event->node == out.pager)
             out.messages.push_back({.alertName = field::alertName(*event),
                 .isResolved = field::isResolved(*event),
                 .after = event->at - start->at});
     return out;
 }
 
+OutageRecord recordFirstOutage(const Evidence& evidence, EventId ready)
+{
+    const auto& anchor = evidence.exercise().steps.front().anchor;
+    const auto isApp = [&](const Event& event) { return event.node == anchor->node; };
+    const auto* next = anchor ? evidence.events().first(anchor->kind, ready, isApp) : nullptr;
+    auto out = recordOutage(evidence, 0, next != nullptr ? next->id : std::numeric_limits<EventId>::max());
+    const auto early = recordOutage(evidence, 0, ready).messages;
+    std::erase_if(out.messages, [&](const PagerMessage& message) { // the student may send alerts of their own
+        return !std::ranges::contains(early, message.alertName, &PagerMessage::alertName);
+    });
+    return out;
+}
+
+std::string findEvidencePrompt(const Evidence& evidence)
+{
+    const auto* question = evidence.exercise().question(Incident::evidenceQuestion);
+    const auto isOpen = [&](const Incident::Answer& answer) {
+        return findFirstAnswer(answer.question, evidence).empty();
+    };
+    if (question == nullptr || !question->asksForLine ||
+        std::ranges::any_of(evidence.exercise().incident->answers, isOpen))
+        return {};
+    return fillText(question->prompt, {}, evidence);
+}
+
 bool hasNamedCause(const Evidence& evidence)
 {
-    const auto& answers = evidence.exercise().incident->answers;
-    std::vector<std::string> given;
-    std::ranges::transform(answers, std::back_inserter(given),
-        [&](const Incident::Answer& answer) { return findFirstAnswer(answer.question, evidence); });
-    const auto isRight = [](const std::string& choice, const Incident::Answer& answer) {
-        return std::ranges::count(answer.choices, choice) > 0;
-    };
-    std::ranges::sort(given);
-    do {
-        if (std::ranges::equal(given, answers, isRight))
-            return true;
-    } while (std::ranges::next_permutation(given).found);
-    return false;
+    const auto* question = evidence.exercise().question(Incident::evidenceQuestion);
+    return hasRightChoices(evidence) &&
+        (question == nullptr || !question->asksForLine ||
+            evidence.exercise().incident->isEvidence(findFirstAnswer(question->id, evidence)));
 }
 
 void addDebrief(IncidentReport& report, const Evidence& evidence)
@@ -242,15 +187,11 @@ void addDebrief(IncidentReport& report, const Evidence& evidence)
         fault.prevention = fillMarkdown(fault.prevention, evidence);
     }
     report.heading = formatText(report.outcome == Solved ? I18n::tr("Solved: %1")
-            : report.outcome == Repaired                 ? I18n::tr("Repaired, but not named: %1")
+            : report.outcome == Repaired                 ? I18n::tr("Repaired, but not solved: %1")
                                                          : I18n::tr("The cause: %1"),
         {joined(report.faults, ". ", &IncidentFault::title)});
-    report.answerVerdict = describeAnswers(report, evidence);
-    const auto faultyNodes = withEditsOf(exercise.setup, incident.initialNodes);
-    report.labRepair = {.hunks = compareNodes(faultyNodes, withEditsOf(incident.repair, faultyNodes)),
-        .commands = describeRepairCommands(incident.repair)};
     if (report.outcome != GivenUp)
-        report.ownRepair.hunks = compareNodes(faultyNodes, exercise.nodes);
+        report.answerVerdict = describeChoices(evidence) + describeEvidence(report, evidence);
 }
 
 std::string formatDebrief(const IncidentReport& report)
@@ -269,7 +210,7 @@ std::string formatDebrief(const IncidentReport& report)
         out += formatRepair(I18n::tr("Your repair"), report.ownRepair) +
             formatRepair(I18n::tr("Our repair"), report.labRepair);
     for (const auto& fault : report.faults)
-        out += formatProofAndWarning(fault);
+        out += (report.faults.size() > 1 ? "\n\n**" + fault.title + "**" : "") + formatProofAndWarning(fault);
     return out;
 }
 

@@ -8,14 +8,20 @@
 
 namespace halab::lab {
 
-/// Returns the outage that began between these events, and what the pager got until `until`.
+/// Returns the outage that began between these events, and what the pager got about it until `until`.
 OutageRecord recordOutage(const Evidence& evidence, EventId since, EventId until);
+
+/// Returns the outage before the event `ready`, and what the pager got until the app failed again.
+OutageRecord recordFirstOutage(const Evidence& evidence, EventId ready);
+
+/// Returns the question for the evidence if all others have an answer, or else an empty string.
+std::string findEvidencePrompt(const Evidence& evidence);
 
 /// Returns true if the first answer to each question about the cause is right. Questions with the same choices may be
 /// answered in any order.
 bool hasNamedCause(const Evidence& evidence);
 
-/// Fills the heading, the faults, the verdict on the answers and both repairs. `report` must have its outcome.
+/// Fills the heading, the faults and the verdict on the answers. `report` must have its outcome.
 void addDebrief(IncidentReport& report, const Evidence& evidence);
 
 /// Returns the debrief in Markdown.

@@ -58,13 +58,16 @@ std::string listRecentChanges(const Evidence& evidence)
 void showCauseQuestions(StepView& step, const IncidentReport& report, const Incident& incident)
 {
     using enum IncidentReport::Outcome;
-    if (!report.asksForCause && (report.outcome == Open || report.outcome == GivenUp)) {
-        std::erase_if(step.checks, [](const CheckView& check) { return !check.questions.empty(); });
+    const bool isAsked = report.asksForCause || report.outcome == Solved || report.outcome == Repaired;
+    std::erase_if(step.checks, [&](const CheckView& check) { // the report has the question for the evidence
+        return !check.questions.empty() &&
+            (!isAsked || !report.evidencePrompt.empty() || check.questions.front().id == Incident::evidenceQuestion);
+    });
+    if (!isAsked)
         return;
-    }
     step.kind.isPrediction = true;
     if (report.asksForCause) {
-        step.text.clear();
+        step.text = report.evidencePrompt;
         step.playButtonText.clear();
         return;
     }
@@ -72,7 +75,10 @@ void showCauseQuestions(StepView& step, const IncidentReport& report, const Inci
         for (auto& question : check.questions)
             if (const auto right = std::ranges::find(incident.answers, question.id, &Incident::Answer::question);
                 right != incident.answers.end())
-                question.actualAnswer = report.outcome == Solved ? question.firstAnswer : right->choices.front();
+                question.actualAnswer =
+                    report.outcome == Solved || std::ranges::count(right->choices, question.firstAnswer) > 0
+                    ? question.firstAnswer
+                    : right->choices.front();
 }
 
 } // namespace
@@ -83,13 +89,15 @@ void adaptGuideToIncident(
     const auto& exercise = evidence.exercise();
     const auto& incident = *exercise.incident;
     auto& step = guide.steps.front();
+    if (!incident.story.empty())
+        step.text = "**" + fillText(incident.caseTitle, {}, evidence) + ".** " +
+            fillMarkdown(incident.story, evidence) + "\n\n" + step.text;
     step.text +=
         describeComplaintTimes(report->firstOutage, exercise.steps.front(), labStart) + listRecentChanges(evidence);
     showCauseQuestions(step, *report, incident);
-    guide.incident = IncidentView{.number = incident.number, .report = report};
+    guide.incident = IncidentView{
+        .number = incident.number, .cause = incident.cause.id, .exercise = incident.cause.exercise, .report = report};
     if (guide.finished) {
-        guide.incident->cause = incident.cause.id;
-        guide.incident->exercise = incident.cause.exercise;
         guide.finishText = trimSpace(formatDebrief(*report) + "\n\n" + fillMarkdown(exercise.finishText, evidence));
         return;
     }

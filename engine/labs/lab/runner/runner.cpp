@@ -252,8 +252,10 @@ void Runner::finishIfDone()
     if (m_current >= 0)
         return;
     m_finished = true;
-    if (m_exercise.incident)
+    if (m_exercise.incident) {
+        chargeEarlierHints();
         m_debrief = std::make_shared<const IncidentReport>(makeIncidentReport());
+    }
     if (m_moves && stepPassed(m_steps.back()))
         m_moves->identifyWay(m_steps.back().seenSince, m_evidence);
     const auto isEnough = [this](int points) { return points * 100 >= m_exercise.passPoints * scoreMax(); };

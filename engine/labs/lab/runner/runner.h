@@ -31,6 +31,9 @@ struct RunnerOptions {
     bool solveCounts = false; ///< solved steps keep their points (grading a lab, not a student)
     std::function<bool()> prepare = {}; ///< asked once all is ready, until it says that the first step may begin
     std::function<void(const RunnerCommand&)> heard = {}; ///< hears each order, for who takes the run down
+    /// Returns the lines among which an incident's evidence is. A recording has none.
+    std::function<std::shared_ptr<const std::vector<std::string>>()> evidenceLines = {};
+    EarlierAttempts earlierAttempts = {};
 };
 
 class Runner {
@@ -151,6 +154,8 @@ private:
     void followTry();
     bool isIncidentRepaired() const;
     bool isCauseNamed() const;
+    /// Charges the hints of earlier attempts that this one has not shown.
+    void chargeEarlierHints();
     IncidentReport makeIncidentReport() const;
     void showIncident(GuideView& guide) const;
     Judge::Anchor drillAnchor(const Progress& progress, const Judge& judge) const;

@@ -5,6 +5,7 @@
 #include "lab/action_wording.h"
 #include "lab/runner/incident_debrief.h"
 #include "lab/runner/incident_guide.h"
+#include "lab/runner/incident_repairs.h"
 #include "lab/runner/runner.h"
 
 #include <algorithm>
@@ -43,11 +44,23 @@ bool Runner::isIncidentRepaired() const
     });
 }
 
-/// Returns true also if this run has no questions, as in a script.
+/// Returns true also if this run has no questions, as in a script, or if the lab has answered them.
 bool Runner::isCauseNamed() const
 {
     const auto asks = [](const Judge& judge) { return judge.check().predicate->question() != nullptr; };
-    return std::ranges::none_of(m_steps.front().attempt.judges(), asks) || hasNamedCause(m_evidence);
+    const auto& progress = m_steps.front();
+    return progress.solved || std::ranges::none_of(progress.attempt.judges(), asks) || hasNamedCause(m_evidence);
+}
+
+void Runner::chargeEarlierHints()
+{
+    auto& progress = m_steps.front();
+    const auto count =
+        std::min(progress.hintsShown.size(), std::size_t(std::max(0, m_options.earlierAttempts.hintCount)));
+    for (std::size_t i = 0; i < count; ++i) {
+        m_hintCost += progress.hintsShown[i] ? 0 : progress.step->hints[i].cost;
+        progress.hintsShown[i] = true;
+    }
 }
 
 IncidentReport Runner::makeIncidentReport() const
@@ -57,7 +70,10 @@ IncidentReport Runner::makeIncidentReport() const
     IncidentReport out{.asksForCause = m_ready && !m_finished && isIncidentRepaired()};
     if (!m_ready)
         return out;
-    out.firstOutage = recordOutage(m_evidence, 0, m_readyEvent);
+    out.firstOutage = recordFirstOutage(m_evidence, m_readyEvent);
+    out.evidenceLines = m_options.evidenceLines ? m_options.evidenceLines() : nullptr;
+    if (out.asksForCause && out.evidenceLines)
+        out.evidencePrompt = findEvidencePrompt(m_evidence);
     if (m_try && m_try->phase() == TryTracker::Phase::Preparing)
         out.latestTry.emplace();
     else if (const EventId start = m_try ? m_try->start() : progress.attempt.anchor().event; start != 0)
@@ -68,8 +84,9 @@ IncidentReport Runner::makeIncidentReport() const
     out.outcome = !isOwnRepair ? GivenUp : isCauseNamed() ? Solved : Repaired;
     out.duration = m_evidence.now() - progress.currentSince;
     addDebrief(out, m_evidence);
-    if (m_try && isOwnRepair)
-        out.ownRepair.commands = m_try->commands();
+    out.labRepair = summarizeLabRepair(m_exercise);
+    if (isOwnRepair)
+        out.ownRepair = summarizeOwnRepair(m_evidence, m_readyEvent);
     return out;
 }
 

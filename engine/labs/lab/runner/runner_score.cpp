@@ -87,7 +87,7 @@ int Runner::earned(const Progress& progress, const Judge& judge) const
         return 0;
     if (progress.earnsNoPoints || (progress.solved && !m_options.solveCounts))
         return 0;
-    if (m_exercise.incident && m_finished && !isCauseNamed())
+    if (m_exercise.incident && m_finished && (!isCauseNamed() || m_options.earlierAttempts.hasSeenCause))
         return judge.points() / 2;
     if (!progress.givenBack)
         return judge.points();

@@ -42,9 +42,11 @@ Exercise makeTrialExercise(const Exercise& exercise, const ScriptedTrial& trial)
     return out;
 }
 
-ScriptedTrialRun::ScriptedTrialRun(const Exercise& exercise)
+ScriptedTrialRun::ScriptedTrialRun(const Exercise& exercise, const std::optional<PagerPromises>& outages)
     : m_session(Session::open({.runtime = "simulated", .headless = true, .solveCounts = true}, exercise))
 {
+    if (m_session && outages)
+        m_outages.emplace(**m_session, *outages);
 }
 
 std::string ScriptedTrialRun::describeFailedCheck() const
@@ -63,13 +65,19 @@ std::optional<ScriptedTrialResult> ScriptedTrialRun::advance()
     Session& session = **m_session;
     const Runner& runner = session.runner();
     const auto canStartActions = [&] { return !m_actionsStart && runner.step() != nullptr; };
-    session.world().runUntil(
-        [&] { return canStartActions() || runner.hasFailed() || runner.isFinished(); }, trialTimeSlice);
+    const auto hasEnded = [&] { return !m_outages && (runner.hasFailed() || runner.isFinished()); };
+    session.world().runUntil([&] { return canStartActions() || hasEnded(); }, trialTimeSlice);
     const Duration now = session.world().now() - session.startedAt();
     const auto endWith = [&](std::string finding) {
-        return ScriptedTrialResult{
-            .finding = std::move(finding), .actionsStart = m_actionsStart.value_or(Duration::zero()), .end = now};
+        return ScriptedTrialResult{.finding = std::move(finding),
+            .actionsStart = m_actionsStart.value_or(Duration::zero()),
+            .end = now,
+            .chosenActions = m_outages ? m_outages->actions() : std::vector<Action>()};
     };
+    if (m_outages && runner.isReady()) {
+        m_actionsStart = m_actionsStart.value_or(now);
+        return m_outages->advance().transform(endWith);
+    }
     if (runner.hasFailed())
         return endWith(describeFailedCheck());
     if (runner.isFinished())

@@ -1,9 +1,7 @@
 #include "lab/runner/try_tracker.h"
 
-#include "base/i18n.h"
 #include "exercise/vocabulary.h"
 #include "host/vocabulary.h"
-#include "lab/words/event_text.h"
 #include "tracking/event_fields.h"
 
 #include <utility>
@@ -20,7 +18,6 @@ void TryTracker::onEvent(const Event& event)
     } else if (isChange(event)) {
         m_phase = m_phase == Phase::Running ? Phase::Interrupted : m_phase;
         m_reset = event.id;
-        noteCommand(event);
     }
     if (event.kind == kind::nodeStarted)
         m_startingNodes.insert(event.node);
@@ -45,19 +42,6 @@ bool TryTracker::isChange(const Event& event) const
     const auto actor = field::actor(event);
     return actor == "student" ||
         (actor == "api" && (event.kind != kind::silenceCreated || field::createdBy(event) != "lab"));
-}
-
-void TryTracker::noteCommand(const Event& change)
-{
-    constexpr std::size_t commandsMax = 10;
-    const auto command = change.kind == kind::configReloaded ? formatText(I18n::tr("reloaded %1"), {change.node})
-                                                             : formatEventAsCommand(change);
-    if (!command || change.kind == kind::configChanged || change.kind == kind::flagsChanged)
-        return;
-    std::erase(m_commands, *command);
-    if (m_commands.size() == commandsMax)
-        m_commands.erase(m_commands.begin());
-    m_commands.push_back(*command);
 }
 
 } // namespace halab::lab

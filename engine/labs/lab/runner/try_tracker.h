@@ -7,7 +7,6 @@
 
 #include <set>
 #include <string>
-#include <vector>
 
 namespace halab::lab {
 
@@ -30,17 +29,13 @@ public:
     EventId start() const { return m_start; }
     /// Returns the latest event that has made all verdicts obsolete since the last call, or 0.
     EventId takeReset();
-    /// Returns the student's latest commands other than edits, each once, such as "reloaded prometheus-1".
-    const std::vector<std::string>& commands() const { return m_commands; }
 
 private:
     bool isChange(const Event& event) const;
-    void noteCommand(const Event& change);
 
     Phase m_phase = Phase::Over;
     EventId m_start = 0, m_reset = 0;
     std::set<std::string> m_startingNodes; ///< Their first load of a file is no reload.
-    std::vector<std::string> m_commands;
 };
 
 } // namespace halab::lab

@@ -2,6 +2,7 @@
 
 #include "base/human_duration.h"
 #include "base/i18n.h"
+#include "base/text.h"
 #include "cluster/design/vocabulary.h"
 #include "cluster/nodes/faults.h"
 #include "exercise/vocabulary.h"
@@ -509,6 +510,16 @@ std::string describeEvent(const Event& event)
     if (event.kind == kind::notificationSend)
         return formatText(I18n::tr("%1 notifies %2"), {event.node, to});
     return prefixWithNode(event, formatEventText(event));
+}
+
+std::string formatLogMessage(const Event& event)
+{
+    const auto component = event.fieldText("component");
+    auto out = (component.empty() ? "" : component + ": ") + event.fieldText("msg");
+    for (const auto& [key, value] : event.fields)
+        if (key != "level" && key != "component" && key != "msg")
+            out += ' ' + key + '=' + std::string(trimSpace(event.fieldText(key)));
+    return out;
 }
 
 std::string hostOf(std::string_view instance) { return std::string(instance.substr(0, instance.rfind(':'))); }

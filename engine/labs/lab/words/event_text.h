@@ -56,6 +56,9 @@ std::string prefixWithNode(const Event& event, const std::string& text);
 /// Describes `event` with its node, e.g. "alertmanager-1 notifies webhook". For a message, leaves out the details.
 std::string describeEvent(const Event& event);
 
+/// Formats a log event without its time and level, as "component: message key=value".
+std::string formatLogMessage(const Event& event);
+
 /// Strips the port: `app-1:8080` → `app-1`. In a lab, that is the node's name.
 std::string hostOf(std::string_view instance);
 

@@ -28,6 +28,19 @@ std::string describePages(const OutageRecord& outage)
 
 std::string describeHunkPlace(const RepairHunk& hunk) { return hunk.location + " (" + joined(hunk.nodes) + ')'; }
 
+std::vector<SceneLine> listRepairLines(const RepairSummary& repair)
+{
+    std::vector<SceneLine> out;
+    for (const auto& hunk : repair.hunks) {
+        out.push_back({.kind = SceneLine::Kind::Heading, .text = describeHunkPlace(hunk)});
+        for (const auto& line : hunk.removed)
+            out.push_back({.kind = SceneLine::Kind::Removed, .text = line});
+        for (const auto& line : hunk.added)
+            out.push_back({.kind = SceneLine::Kind::Added, .text = line});
+    }
+    return out;
+}
+
 std::string describeWarning(const IncidentFault& fault)
 {
     if (!fault.warningExpression.empty())

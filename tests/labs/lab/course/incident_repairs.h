@@ -4,6 +4,7 @@
 
 #include "base/json.h"
 #include "cluster/nodes/faults.h"
+#include "exercise/incident_report.h"
 #include "lab/support.h"
 #include "support/incidents.h"
 
@@ -34,7 +35,7 @@ inline bool awaitVerdict(Session& session)
 {
     const auto& runner = session.runner();
     const auto hasPassed = [&] { return runner.judge("pair")->verdict() == halab::lab::ExerciseVerdict::Pass; };
-    session.world().runUntil([&] { return hasPassed() || runner.isTryOver(); }, std::chrono::seconds{50});
+    session.world().runUntil([&] { return hasPassed() || runner.isTryOver(); }, std::chrono::minutes{2});
     return hasPassed();
 }
 
@@ -54,6 +55,15 @@ inline QString trialFindings(Session& session)
     for (const auto& trial : guide.steps.front().trials)
         out += QString::fromStdString(trial.finding);
     return out;
+}
+
+/// Returns the first line of the incident's record that matches `pattern`, or an empty string.
+inline std::string findLine(Session& session, const char* pattern)
+{
+    const auto lines = session.snapshot().guide.incident.value().report->evidenceLines;
+    const auto regex = Regex::compile(pattern).value();
+    const auto found = std::ranges::find_if(*lines, [&](const std::string& line) { return regex.matches(line); });
+    return found == lines->end() ? std::string() : *found;
 }
 
 /// Returns `text` with the names that this incident has instead of those in the lab's files.

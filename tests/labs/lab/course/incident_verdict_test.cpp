@@ -45,14 +45,16 @@ class IncidentVerdictTest : public QObject {
     }
 
     /// Returns the strategies that need no diagnosis. Each passes only for the causes that it happens to remove.
-    static std::vector<Attempt> listBlindAttempts(const halab::lab::Incident& incident)
+    static std::vector<Attempt> listBlindAttempts(const halab::lab::Exercise& exercise)
     {
+        const auto& incident = *exercise.incident;
         const auto& id = incident.cause.id;
         const auto place = incident.faults.size() == 1 ? incident.answers.front().choices.front() : "";
-        const auto machine = incident.answers.back().choices.front();
+        static const std::set<std::string> inFilesOfOne{
+            "external-label-differs", "gossip-off", "path-prefix", "target-dropped", "wrong-scheme"};
         const bool isDifference = id == "group-keys-differ" || id == "cluster-label"; // either value is right
-        const auto isOnlyIn = [&](const char* other) {
-            return isDifference || (machine == other && place != "network" && place != "process");
+        const auto isOnlyIn = [&](const char* machine) {
+            return isDifference || (inFilesOfOne.contains(id) && exercise.values.at("mon-2") == machine);
         };
         return {{"restoring all links", it::restoreAllLinks, place == "network"},
             {"restarting everything", it::restartEverything, place == "process" || id == "not-reloaded"},
@@ -123,7 +125,7 @@ private Q_SLOTS:
     {
         QFETCH(const quint64, number);
         const auto session = it::open(number);
-        verifyAttempts(*session, listBlindAttempts(*session->exercise().incident));
+        verifyAttempts(*session, listBlindAttempts(session->exercise()));
     }
 
     static void onlyOneUnchangedStateCounts_data() { halab::test::addCauseRows(true); }
@@ -176,7 +178,7 @@ private Q_SLOTS:
         const auto session = it::open(halab::test::incidentWith("slow-pager"));
         QVERIFY(!it::repeatOutage(*session));
         it::setFlag("alertmanager", "cluster.peer-timeout", {})(*session);
-        QVERIFY2(it::repeatOutage(*session), halab::test::lab::describe(*session).constData());
+        QVERIFY2(it::repeatOutage(*session), qPrintable(it::trialFindings(*session)));
     }
 
     static void halfAndPostponedRepairsFail()
@@ -194,10 +196,23 @@ private Q_SLOTS:
                     {"others muted", it::inOrder({it::repairLikeTheLab, it::mute("team", "storage")})}}},
             {"peer-port",
                 {{"one pages the chat", editRoutes("route.routes.2.receiver", "chat", "alertmanager-2")},
-                    {"one is cut off", cutFromPager}}},
+                    {"one is cut off", cutFromPager},
+                    {"a later second page", editRoutes("route.group_wait", "14s", "alertmanager-1")}}},
+            {"flapping",
+                {{"an alert that never ends", editRule("keep_firing_for", "30d")},
+                    {"on one server", editRule("keep_firing_for", "8s", "prometheus-1")}}},
+            {"second-rule",
+                {{"a later second page", it::edit("prometheus", "heartbeat.yml", "groups.0.rules.1.for", "3m")}}},
+            {"udp-blocked",
+                {{"a later second page", it::setFlag("alertmanager", "cluster.peer-timeout", {"2m"})},
+                    {"a page hours later", it::setFlag("alertmanager", "cluster.peer-timeout", {"2h"})}}},
+            {"pager-port",
+                {{"a log that forgets",
+                    it::inOrder({it::repairLikeTheLab, it::setFlag("alertmanager", "data.retention", {"1m"}),
+                        it::setFlag("alertmanager", "data.maintenance-interval", {"1m"})})}}},
             {"severity-mismatch", {{"everything rings", editRoutes("route.receiver", "pager")}}},
             {"early-reminder",
-                {{"a later reminder", editRoutes("route.repeat_interval", "45s")},
+                {{"a later reminder", editRoutes("route.repeat_interval", "80s")},
                     {"no flush for hours", editRoutes("route.group_interval", "4h")}}},
             {"not-reloaded", {{"on one server", it::command("reload", "prometheus-1")}}},
             {"rule-sees-change",
@@ -233,7 +248,7 @@ private Q_SLOTS:
         it::pass(*session, 5s);
         QVERIFY(!asksForCause());
         session->answer("where", "network");
-        session->answer("machine", "both");
+        session->answer("evidence", it::findLine(*session, "cluster_members 1"));
         QVERIFY(!session->runner().isFinished());
         QVERIFY(it::repeatOutage(*session));
     }
@@ -243,15 +258,16 @@ private Q_SLOTS:
         QTest::addColumn<QString>("cause");
         QTest::addColumn<QStringList>("answers");
         QTest::addColumn<int>("score");
-        QTest::newRow("right") << "gossip-blocked" << QStringList{"where=network", "machine=both"} << 100;
-        QTest::newRow("wrong place") << "gossip-blocked" << QStringList{"where=cluster", "machine=both"} << 50;
-        QTest::newRow("wrong machine") << "gossip-blocked" << QStringList{"where=network", "machine=mon-1"} << 50;
-        QTest::newRow("second guess") << "gossip-blocked" << QStringList{"where=rule", "where=network", "machine=both"}
-                                      << 50;
-        QTest::newRow("either place") << "job-renamed" << QStringList{"where=rule", "machine=both"} << 100;
-        QTest::newRow("other order") << "for-too-long-and-pager-port" << QStringList{"where=receiver", "second=rule"}
-                                     << 100;
-        QTest::newRow("one twice") << "for-too-long-and-pager-port" << QStringList{"where=rule", "second=rule"} << 50;
+        const QString members = "evidence=cluster_members 1", rule = "evidence=for: 4m";
+        QTest::newRow("right") << "gossip-blocked" << QStringList{"where=network", members} << 100;
+        QTest::newRow("wrong place") << "gossip-blocked" << QStringList{"where=cluster", members} << 50;
+        QTest::newRow("wrong line") << "gossip-blocked" << QStringList{"where=network", "evidence=group_wait"} << 50;
+        QTest::newRow("second guess") << "gossip-blocked" << QStringList{"where=rule", "where=network", members} << 50;
+        QTest::newRow("either place") << "job-renamed" << QStringList{"where=rule", "evidence=job_name: .*-web"} << 100;
+        QTest::newRow("other order") << "for-too-long-and-pager-port"
+                                     << QStringList{"where=receiver", "second=rule", rule} << 100;
+        QTest::newRow("one twice") << "for-too-long-and-pager-port" << QStringList{"where=rule", "second=rule", rule}
+                                   << 50;
     }
     static void onlyNamingTheCauseSolvesIt()
     {
@@ -265,7 +281,8 @@ private Q_SLOTS:
         for (const auto& answer : answers) {
             QVERIFY(session->snapshot().guide.hasOpenIncident() &&
                 session->snapshot().guide.incident->report->asksForCause);
-            session->answer(answer.section(u'=', 0, 0).toStdString(), answer.section(u'=', 1).toStdString());
+            const auto id = answer.section(u'=', 0, 0).toStdString(), value = answer.section(u'=', 1).toStdString();
+            session->answer(id, id == "evidence" ? it::findLine(*session, value.c_str()) : value);
         }
         const auto guide = session->snapshot().guide;
         using enum halab::lab::IncidentReport::Outcome;

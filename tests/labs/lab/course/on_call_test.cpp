@@ -1,6 +1,7 @@
 // Plays the incidents of the lab on-call in simulation, and loads its causes. lab.incident_verdict tries repairs.
 
 #include "base/clock_text.h"
+#include "base/text.h"
 #include "exercise/incident_report.h"
 #include "lab/course/incident_repairs.h"
 #include "lab/loading/lab_bundle.h"
@@ -25,8 +26,8 @@ class OnCallTest : public QObject {
     {
         const auto snapshot = session.snapshot();
         const auto& step = snapshot.guide.steps.front();
-        std::string out = snapshot.guide.finishText + snapshot.guide.narration + step.takeaway + step.tryCommand +
-            step.stage.page + snapshot.guide.incident.value_or(halab::lab::IncidentView()).cause;
+        std::string out =
+            snapshot.guide.finishText + snapshot.guide.narration + step.takeaway + step.tryCommand + step.stage.page;
         for (const auto& node : snapshot.nodes)
             out += node.name + node.stateText + node.badge + node.receiverFault +
                 std::to_string(
@@ -124,6 +125,71 @@ private Q_SLOTS:
         QVERIFY(!guide.incident->report->labRepair.isEmpty());
     }
 
+    static void eachCaseHasItsOwnStoryAndFiles()
+    {
+        const auto catalog =
+            halab::lab::loadIncidentCatalog(halab::makeMachineHost()->host().disk(), halab::test::onCallFolder())
+                .value();
+        std::set<std::string> titles, apps, lastRules;
+        for (const auto& [title, story, variants] : catalog.cases) {
+            QVERIFY2(variants.size() >= 2 && std::ranges::count(story, '.') == 3, title.c_str());
+            const auto exercise = halab::test::loadIncident(halab::test::incidentWith(variants.front().id));
+            const auto& rules = exercise.node("prometheus-1")->files.at("/etc/prometheus/apps.yml");
+            QCOMPARE(exercise.incident->story, story);
+            titles.insert(title);
+            apps.insert(exercise.values.at("shop"));
+            lastRules.insert(rules.substr(rules.rfind("- alert:")));
+        }
+        for (const auto* distinct : {&titles, &apps, &lastRules})
+            QCOMPARE(distinct->size(), 15);
+    }
+
+    static void eachFaultHasEvidenceThatIsHardToGuess_data() { halab::test::addCauseRows(false); }
+    static void eachFaultHasEvidenceThatIsHardToGuess()
+    {
+        QFETCH(const quint64, number);
+        const auto session = it::open(number);
+        it::pass(*session, 20s);
+        const auto& incident = *session->exercise().incident;
+        const auto lines = session->snapshot().guide.incident.value().report->evidenceLines;
+        for (const auto& fault : incident.faults) {
+            auto alone = incident;
+            alone.faults = {fault};
+            const auto count =
+                std::ranges::count_if(*lines, [&](const std::string& line) { return alone.isEvidence(line); });
+            QVERIFY2(count > 0 && count * 20 < std::ssize(*lines), qPrintable(QString::number(count)));
+        }
+    }
+
+    static void debriefShowsOnlyTheNetChange()
+    {
+        const std::map<std::string, std::string> lastingChanges{
+            {"gossip-blocked", "restored the link from alertmanager"}, {"forgotten-silence", "expired a silence"},
+            {"frozen-prometheus", "resumed prometheus"}, {"dead-alertmanager", "started alertmanager"}};
+        for (const auto& [cause, change] : lastingChanges) {
+            const auto session = it::open(halab::test::incidentWith(cause));
+            it::repairLikeTheLab(*session);
+            QVERIFY(lt::setLink(*session, "prometheus-1", "pager", {.cut = true}));
+            it::inOrder({it::restoreAllLinks, it::restartEverything})(*session);
+            it::pass(*session, 15s);
+            QVERIFY2(it::repeatOutage(*session), cause.c_str());
+            const auto commands = session->snapshot().guide.incident.value().report->ownRepair.commands;
+            QVERIFY2(!commands.empty() &&
+                    std::ranges::all_of(commands, [&](const auto& one) { return one.contains(change); }),
+                halab::joined(commands).c_str());
+        }
+    }
+
+    static void complaintListsEachPage()
+    {
+        const auto session = it::open(halab::test::incidentWith("peer-port-and-early-reminder"));
+        it::pass(*session, 30s);
+        const auto pageCount = std::ranges::count_if(
+            session->runner().evidence().events().of(halab::kind::notificationReceived),
+            [](const halab::Event& event) { return event.node == "pager" && event.fieldText("status") == "firing"; });
+        QCOMPARE(session->snapshot().guide.incident.value().report->firstOutage.pageCount(), pageCount);
+    }
+
     static void complaintHasTheTimesOfTheLogs()
     {
         const auto session = it::open(halab::test::incidentWith("two-routes"));
@@ -152,7 +218,7 @@ private Q_SLOTS:
         };
         QCOMPARE(report.ownRepair.hunks, hunk("for: 2s"));
         QCOMPARE(report.labRepair.hunks, hunk("for: 4s"));
-        QCOMPARE(report.ownRepair.commands.size(), 2);
+        QVERIFY(report.ownRepair.commands.empty());
         QVERIFY(report.latestTry->start - pressed < 3s);
         QCOMPARE(report.firstOutage.pageCount(), 0);
         QCOMPARE(report.latestTry->pageCount(), 1);
@@ -234,7 +300,8 @@ private Q_SLOTS:
     {
         for (const char* name : {"steps", "incidents", "topology", "nodes", "kind", "target", "play", "checks",
                  "outage", "stop", "files", "complaint", "edits", "at", "where", "diagnose"}) {
-            const auto exercise = loadWithCause(lt::with(manualsCause(), "{{shop}}", "it"), name);
+            const auto exercise =
+                loadWithCause(lt::with(lt::with(manualsCause(), "{{shop}}", "it"), "case: sale\n", ""), name);
             QVERIFY2(exercise || exercise.error().line > 0, name);
         }
     }
@@ -268,6 +335,8 @@ private Q_SLOTS:
             {"stage: routing", "stage: [1]", "must be one of: servers,"},
             {"stage: routing", "stage: routing\nvariant: none", "must be one of: balancer,"},
             {"stage: routing", "stage: routing\nfaults: [mine, pager-port]", "must name 2 to 3 other causes"},
+            {"case: sale", "case: none", "must be one of: sale,"},
+            {"evidence: [", "evidence: ['(', ", "missing closing"},
             {"where: route", "where: moon", "must be among: rule,"},
             {"where: route", "why: route", "has no question “why”"},
             {"level: 1", "level: 4", "level"},
