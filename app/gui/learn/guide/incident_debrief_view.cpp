@@ -6,8 +6,8 @@
 #include "gui/kit/widgets/text/term_label.h"
 #include "gui/kit/widgets/widget_factories.h"
 #include "gui/kit/widgets/wrap_label.h"
+#include "gui/learn/guide/card_panels.h"
 #include "gui/learn/guide/command_card.h"
-#include "gui/learn/report/takeaway_view.h"
 #include "lab/words/incident_words.h"
 
 #include <QVBoxLayout>

@@ -3,6 +3,7 @@
 #include "gui/kit/theme/theme.h"
 #include "gui/kit/widgets/text/display_text.h"
 #include "gui/kit/widgets/widget_factories.h"
+#include "gui/learn/guide/card_panels.h"
 #include "gui/views/lanes/lane_view.h"
 #include "gui/views/sequence/story_rows.h"
 
@@ -13,14 +14,6 @@
 namespace halab::app {
 
 namespace {
-
-QFrame* makeCardPanel(QWidget* parent)
-{
-    auto* panel = new QFrame(parent);
-    panel->setProperty("card", true);
-    (new QVBoxLayout(panel))->setContentsMargins(12, 10, 12, 10);
-    return panel;
-}
 
 QWidget* makeRunPanel(const TakeawayCard::Run& run, QWidget* parent)
 {
@@ -51,23 +44,6 @@ QWidget* makeRunPanel(const TakeawayCard::Run& run, QWidget* parent)
 }
 
 } // namespace
-
-QWidget* makeChangePanel(const std::vector<lab::SceneLine>& lines, QWidget* parent)
-{
-    using enum lab::SceneLine::Kind;
-    auto* panel = makeCardPanel(parent);
-    panel->setObjectName(QStringLiteral("cardRepair"));
-    panel->layout()->setSpacing(1);
-    for (const auto& line : lines) {
-        const bool isHeading = line.kind == Heading;
-        const auto* sign = line.kind == Added ? "+ " : line.kind == Removed ? "- " : "  ";
-        const auto* role = line.kind == Added ? "ok" : line.kind == Removed ? "error" : "muted";
-        auto* label = makePlainLabel(sanitizeText((isHeading ? "" : sign) + line.text), role, panel);
-        label->setFont(isHeading ? Theme::font(1, QFont::DemiBold) : Theme::mono(1));
-        panel->layout()->addWidget(label);
-    }
-    return panel;
-}
 
 TakeawayView::TakeawayView(const TakeawayCard& card, const QString& heading, QWidget* parent)
     : QFrame(parent)

@@ -8,9 +8,6 @@ class QBoxLayout;
 
 namespace halab::app {
 
-/// Returns a panel with changed lines of files and flags.
-QWidget* makeChangePanel(const std::vector<lab::SceneLine>& lines, QWidget* parent);
-
 /// Shows the card of one lab, at the end of the lab and in the student's collection.
 class TakeawayView : public QFrame {
     Q_OBJECT

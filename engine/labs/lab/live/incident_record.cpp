@@ -73,7 +73,7 @@ void IncidentRecord::addSettings()
             addLine(node.name, "flag", flag);
     }
     for (const auto& silence : m_session.runner().evidence().events().of(kind::silenceCreated))
-        addLine(silence.node, "silence", silence.fieldText("matchers") + ' ' + silence.fieldText("comment"));
+        addLine(silence.node, "silence", field::matchers(silence) + ' ' + field::comment(silence));
 }
 
 void IncidentRecord::addLogs()

@@ -197,8 +197,7 @@ std::vector<std::string> listNetCommands(const Evidence& evidence, EventId ready
     }
     for (const auto* change : changes)
         if (const auto command = change != nullptr ? formatEventAsCommand(*change) : std::nullopt)
-            out.push_back(
-                change->kind == kind::silenceExpired ? *command + ' ' + change->fieldText("matchers") : *command);
+            out.push_back(change->kind == kind::silenceExpired ? *command + ' ' + field::matchers(*change) : *command);
     return out;
 }
 
