@@ -2,6 +2,7 @@
 
 #include "app/lab_window.h"
 #include "base/compression.h"
+#include "classroom/class_client.h"
 #include "common/labs/user_labs.h"
 #include "gui/learn/course/lab_list.h"
 #include "gui/teach/classroom/answer_card.h"
@@ -364,6 +365,10 @@ private Q_SLOTS:
         LabWindow benWindow;
         Student ben(benWindow.window());
         const auto id = LabList::classLabId(QStringLiteral("own.shared"));
+        // Creating a window blocks the thread that Anna reports on, and a seat that has been silent can be taken over.
+        const auto createdAt = desk.now();
+        const auto reportedAgainAt = createdAt + classroom::ClassClient::reportInterval; // after its first painting
+        QVERIFY(ben.waitFor([&] { return seats.at(1).lastContactAt > reportedAgainAt; }));
         benWindow.window().teaching().joinClass(QString::fromStdString(desk.address().toString()));
         QVERIFY2(!ben.find(QStringLiteral("joinClass")), "one way back, not two");
         QVERIFY(ben.waitFor([&] { return labelText(ben, "classNotice").contains(u"in use in another tab"); }));
