@@ -4,6 +4,7 @@
 #include "pairing/rollout/varied_stacks.h"
 #include "pairing/undo/undo.h"
 #include "support/registry.h"
+#include "support/sweep.h"
 
 #include <QRegularExpression>
 
@@ -117,7 +118,7 @@ private Q_SLOTS:
     void rollsOutChangesAndUndoes_data()
     {
         QTest::addColumn<unsigned>("seed");
-        const int count = std::max(qEnvironmentVariableIntValue("HALAB_SEEDS"), 20);
+        const int count = std::max(qEnvironmentVariableIntValue("HALAB_SEEDS"), isWholeSweep() ? 20 : 7);
         for (unsigned seed = 0; int(seed) < count; ++seed)
             QTest::addRow("%s, seed %u", stackKinds.at(seed % stackKinds.size()), seed) << seed;
     }

@@ -144,7 +144,7 @@ private Q_SLOTS:
             QCOMPARE(distinct->size(), 15);
     }
 
-    static void eachFaultHasEvidenceThatIsHardToGuess_data() { halab::test::addCauseRows(false); }
+    static void eachFaultHasEvidenceThatIsHardToGuess_data() { halab::test::addCauseRows(true); }
     static void eachFaultHasEvidenceThatIsHardToGuess()
     {
         QFETCH(const quint64, number);
