@@ -13,6 +13,7 @@ RecordedLab LabSession::recordedLab() const
     out.seed = m_options.seed;
     out.headless = m_options.headless;
     out.solveCounts = m_options.solveCounts;
+    out.earlierAttempts = m_options.resume.earlierAttempts;
     out.startedAt = m_startedAt;
     return out;
 }

@@ -197,6 +197,8 @@ std::string formatHeader(const RecordedLab& lab)
     fields.flag("reopens_checks", lab.reopensChecks);
     fields.flag("restarts_deadlines", lab.restartsDeadlines);
     fields.flag("counts_from_last_attempt", lab.countsFromLastAttempt);
+    fields.integer("earlier_hints", lab.earlierAttempts.hintCount);
+    fields.flag("has_seen_cause", lab.earlierAttempts.hasSeenCause);
     return finishLine(out);
 }
 
@@ -350,6 +352,8 @@ Result<RecordedLab> readHeader(const json::Value& line)
         .restartsDeadlines = fields.flag("restarts_deadlines"),
         .countsFromLastAttempt = fields.flag("counts_from_last_attempt"),
         .part = labPartNamed(fields.text("part")),
+        .earlierAttempts = {.hintCount = fields.smallInteger("earlier_hints"),
+            .hasSeenCause = fields.flag("has_seen_cause")},
         .files = {}};
     const auto seed = parseExactInteger<std::uint64_t>(fields.text("seed"));
     const auto started = parseExactInteger<std::int64_t>(fields.text("started"));

@@ -12,6 +12,7 @@
 #include "exercise/verdict.h"
 #include "host/disk.h"
 #include "lab/runner/runner_command.h"
+#include "lab/saved_run.h"
 
 #include <cstdint>
 #include <iterator>
@@ -41,6 +42,7 @@ struct RecordedLab {
     bool restartsDeadlines = true; ///< False for release 1.4 and earlier.
     bool countsFromLastAttempt = true; ///< False for release 1.5 and earlier.
     LabPart part = LabPart::Long;
+    EarlierAttempts earlierAttempts = {};
     Time startedAt = zeroTime;
     std::map<std::string, std::string>
         files; ///< The lab's file contents, keyed by path relative to the lab folder: "lab.yaml", "../../conf/…".

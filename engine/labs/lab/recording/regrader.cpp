@@ -60,10 +60,11 @@ Regrader::Regrader(const Recording& recording, Exercise exercise)
 {
     const auto& lab = recording.lab;
     m_exercise.gradingRules = gradingRulesOf(lab);
-    const RunnerOptions options{
-        .runtime = lab.runtime, .headless = lab.headless, .solveCounts = lab.solveCounts, .prepare = [this] {
-            return replaySetup();
-        }};
+    const RunnerOptions options{.runtime = lab.runtime,
+        .headless = lab.headless,
+        .solveCounts = lab.solveCounts,
+        .prepare = [this] { return replaySetup(); },
+        .earlierAttempts = lab.earlierAttempts};
     m_runner = std::make_unique<Runner>(m_exercise, options, static_cast<Evidence&>(*this),
         [this](std::string_view kind, const Fields& fields) { return onRunnerEvent(kind, fields); });
 }

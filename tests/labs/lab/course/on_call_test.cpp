@@ -271,14 +271,16 @@ private Q_SLOTS:
         QVERIFY2(replay.summary.starts_with("2 notifications"), replay.summary.c_str());
         QVERIFY(std::ranges::any_of(replay.frames.back()->links, &halab::lab::LinkView::cut));
 
-        const auto session = it::open({.seed = number, .headless = true, .records = true});
+        halab::lab::SessionOptions retake{.seed = number, .headless = true, .records = true};
+        retake.resume.earlierAttempts = {.hintCount = 1, .hasSeenCause = true};
+        const auto session = it::open(retake);
         QVERIFY(session->perform(
             {.fault = "heal", .node = "alertmanager-1", .otherNode = "alertmanager-2"}, halab::lab::Actor::Student));
         QVERIFY(it::repeatOutage(*session));
         const auto recording = halab::lab::readRecording(session->recording({}).value()).value();
         const auto regrader = halab::lab::Regrader::create(recording).value();
         regrader->finish();
-        QCOMPARE(regrader->guide().score, 100);
+        QCOMPARE(regrader->guide().score, 45);
         QCOMPARE(regrader->guide().finishText, session->snapshot().guide.finishText);
         QVERIFY(halab::lab::LabBundle::read(halab::makeMachineHost()->host().disk(), halab::test::onCallFolder()));
     }
