@@ -21054,6 +21054,10 @@ Ziehen Sie dann vom Punkt eines Prometheus zu einem Alertmanager.</translation>
         <source>With the cause, it prints `%1`. After our repair, it prints `%2`.</source>
         <translation>Mit der Ursache gibt der Befehl `%1` aus, nach unserer Reparatur `%2`.</translation>
     </message>
+    <message>
+        <source>YOUR REPAIR</source>
+        <translation>DEINE REPARATUR</translation>
+    </message>
 </context>
 <context>
     <name>halab::app::IncidentFooter</name>

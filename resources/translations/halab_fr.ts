@@ -21054,6 +21054,10 @@ Faites ensuite glisser le point d’un Prometheus vers un Alertmanager.</transla
         <source>With the cause, it prints `%1`. After our repair, it prints `%2`.</source>
         <translation>Avec la cause, la commande affiche `%1`. Après notre réparation, elle affiche `%2`.</translation>
     </message>
+    <message>
+        <source>YOUR REPAIR</source>
+        <translation>VOTRE RÉPARATION</translation>
+    </message>
 </context>
 <context>
     <name>halab::app::IncidentFooter</name>

@@ -207,6 +207,28 @@ private Q_SLOTS:
         QCOMPARE(tab.student().snapshot()->seed, 5U);
     }
 
+    static void keepsAWrongAnswerAfterAReloadAndARestart()
+    {
+        BrowserTab tab("");
+        QVERIFY(opensIncident(tab, "gossip-blocked"));
+        const auto repairAndPointTo = [&](const char* words) {
+            tab.window().controller().perform(
+                {.fault = "heal", .node = "alertmanager-1", .otherNode = "alertmanager-2"});
+            tab.lab().page().findChild<QPushButton*>("incidentPlay")->click();
+            QVERIFY(tab.student().hurryUntil([&] { return tab.student().find("choice:network") != nullptr; }));
+            tab.student().click(tab.student().find("choice:network"));
+            test::selectEvidence(tab.lab().page(), words)->click();
+            QVERIFY(tab.student().waitFor([&] { return tab.student().snapshot()->guide.finished; }));
+        };
+        repairAndPointTo("group_wait");
+        verifyReloadKeepsPage(tab);
+        QCOMPARE(tab.student().snapshot()->guide.score, 50);
+        tab.lab().page().restart();
+        QVERIFY(waitUntilReady(tab));
+        repairAndPointTo("cluster_members");
+        QCOMPARE(tab.student().snapshot()->guide.score, 50);
+    }
+
     static void restartsWithRestoredFlagsBeforeTheEditorIsOpened()
     {
         BrowserTab tab("");

@@ -30,7 +30,10 @@ IncidentDebriefView::IncidentDebriefView(const lab::IncidentReport& report, QWid
     addText(report.answerVerdict);
     for (const auto& fault : report.faults)
         addText(fault.explanation);
-    addLabRepair(report);
+    const bool isSame = lab::isSameRepair(report);
+    addRepair(isSame ? tr("YOUR REPAIR, WHICH IS ALSO OURS") : tr("YOUR REPAIR"), report.ownRepair);
+    if (!isSame)
+        addRepair(tr("OUR REPAIR"), report.labRepair);
     for (const auto& fault : report.faults) {
         if (report.faults.size() > 1)
             m_column->addWidget(makePlainLabel(sanitizeLine(fault.title), "section", this));
@@ -48,11 +51,11 @@ void IncidentDebriefView::addText(const std::string& markdown)
     m_column->addWidget(label);
 }
 
-void IncidentDebriefView::addLabRepair(const lab::IncidentReport& report)
+void IncidentDebriefView::addRepair(const QString& title, const lab::RepairSummary& repair)
 {
-    const auto& repair = report.labRepair;
-    m_column->addWidget(makePlainLabel(
-        lab::isSameRepair(report) ? tr("YOUR REPAIR, WHICH IS ALSO OURS") : tr("OUR REPAIR"), "section", this));
+    if (repair.isEmpty())
+        return;
+    m_column->addWidget(makePlainLabel(title, "section", this));
     if (!repair.hunks.empty())
         m_column->addWidget(makeChangePanel(lab::listRepairLines(repair), this));
     if (!repair.commands.empty())

@@ -8,8 +8,8 @@ class QVBoxLayout;
 
 namespace halab::app {
 
-/// The debrief of a finished incident in the FinishCard: its cause, the lab's repair and the proof. The
-/// TakeawayView beside it has the student's runs and repair.
+/// The debrief of a finished incident in the FinishCard: its cause, both repairs and the proof. A recording shows it
+/// without the TakeawayView.
 class IncidentDebriefView : public QWidget {
     Q_OBJECT
 
@@ -18,7 +18,7 @@ public:
 
 private:
     void addText(const std::string& markdown);
-    void addLabRepair(const lab::IncidentReport& report);
+    void addRepair(const QString& title, const lab::RepairSummary& repair);
     void addProof(const lab::IncidentFault& fault);
 
     QVBoxLayout* m_column;
