@@ -98,7 +98,7 @@ private:
     // In incident_commands.cpp.
     void addIncidentCommands();
     CommandResponse searchEvidence(const std::string& words);
-    /// Answers with the line that has this number in the latest search.
+    /// Submits a line as the evidence. `number` is its 1-based position in m_evidenceMatches.
     CommandResponse chooseEvidence(const std::string& number) const;
     /// Opens the incident that the arguments of `take` select.
     CommandResponse takeIncident(const std::string& choice);

@@ -16,7 +16,8 @@ namespace halab::app {
 
 namespace {
 
-/// Returns a random number that selects a suitable one of `candidates` among all `causes`.
+/// Picks one of `candidates` with listSuitableCauses(), and returns a random incident number that selects it. `causes`
+/// lists all causes of the lab.
 std::uint64_t drawSuitableNumber(const std::vector<lab::IncidentCause>& causes,
     const std::vector<lab::IncidentCause>& candidates, const QString& labId, const std::string& avoided)
 {

@@ -1,7 +1,8 @@
 #pragma once
 
-// Keeps for LabSession what the end of an incident needs from its beginning: the lines among which the student finds
-// the evidence, which their repair changes, and the timeline, which the views do not get while the incident is open.
+// Records two things for LabSession while an incident is open. The first is a text snapshot of the servers' settings,
+// logs and metrics before the repair, from which the student picks the evidence. The second is the timeline for the
+// debrief, because the views get no revealing events during the incident.
 
 #include "exercise/incident_report.h"
 #include "host/host.h"
@@ -18,16 +19,16 @@ public:
     IncidentRecord(Session& session, const Fleet& fleet, Host& student);
 
     void onEvent(const Event& event);
-    /// Returns nullptr until the servers have answered, shortly after the lab is ready.
+    /// Returns the candidate evidence lines. Returns nullptr until the first capture is complete.
     const EvidenceLines& lines() const { return m_completeLines; }
-    /// Returns the timeline, which takes no further events.
+    /// Stops adding events to the timeline, and returns it.
     std::shared_ptr<const StoryBuilder> finishStory();
 
 private:
     void scheduleCapture();
     void addSettings();
     void addLogs();
-    /// Asks each server from this slot on.
+    /// Fetches the metrics and rules of the servers one after another, starting at this index of Fleet::slots().
     void addResponses(std::size_t slotIndex);
     void addLoadedRules(const std::string& node, const std::string& response);
     /// Calls `use` with the body of the response, or with a text that says that there was none.

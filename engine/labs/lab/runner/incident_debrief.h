@@ -8,10 +8,10 @@
 
 namespace halab::lab {
 
-/// Returns the outage that began between these events, and what the pager got about it until `until`.
+/// Returns the outage that began between these events, and what the pager got until `until`.
 OutageRecord recordOutage(const Evidence& evidence, EventId since, EventId until);
 
-/// Returns the outage before the event `ready`, and what the pager got until the app failed again.
+/// Returns the outage before the event `ready`, and the notifications about it until the app failed again.
 OutageRecord recordFirstOutage(const Evidence& evidence, EventId ready);
 
 /// Returns the question for the evidence if all others have an answer, or else an empty string.

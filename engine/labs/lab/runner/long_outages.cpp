@@ -15,7 +15,7 @@ namespace halab::lab {
 namespace {
 
 constexpr int longOutageCount = 2;
-/// Covers the network, a slow receiver, and the offset between the evaluations of two Prometheus servers.
+/// Extra waiting time for network delay, a slow receiver, and two Prometheus servers that evaluate at different times.
 constexpr Duration deliverySlack = std::chrono::seconds{2};
 /// An Alertmanager that has waited for its peers sends what it flushed before the wait. Just after a recovery, that is
 /// a page, and just after the next page, a “resolved”. Upstream's default timeout causes both, so they are accepted up

@@ -37,13 +37,13 @@ private:
     Duration findLastFiringTime() const;
     /// Returns the routes of the aggregation groups that were created during the outage.
     std::vector<alertmanager::RouteOptions> listUsedRoutes() const;
-    /// Returns how long the Alertmanagers can hold a notification back.
+    /// Returns the longest group_wait plus group_interval of the routes in use, plus peerWait().
     Duration findHoldBackTime() const;
-    /// Returns the longest time until a reminder, among those that the team would not accept.
+    /// Returns the longest repeat_interval or log retention that is below PagerPromises::quietFor, or zero.
     Duration findEarlyReminderTime() const;
-    /// Returns how long the last Alertmanager of the cluster waits for its peers.
+    /// Returns the longest --cluster.peer-timeout, multiplied by the highest position in the cluster.
     Duration peerWait() const;
-    /// Returns for how long after a message an outdated one from a peer is accepted.
+    /// Returns the time after a page or a “resolved” during which a waiting peer may still send the opposite.
     Duration acceptedStaleTime() const;
 
     Session& m_session;

@@ -44,7 +44,7 @@ bool Runner::isIncidentRepaired() const
     });
 }
 
-/// Returns true also if this run has no questions, as in a script, or if the lab has answered them.
+/// A script gets no questions, and "Solve it" answers them itself. Both count as having named the cause.
 bool Runner::isCauseNamed() const
 {
     const auto asks = [](const Judge& judge) { return judge.check().predicate->question() != nullptr; };
