@@ -4263,8 +4263,8 @@
         <translation>Es gibt keine .env. HA Lab nimmt die Werte, in denen die anderen Dateien mit Variablen übereinstimmen.</translation>
     </message>
     <message>
-        <source>These changes were not applied, because no file says that they are used. To apply them, name this file together with %1.</source>
-        <translation>Diese Änderungen wurden nicht angewendet, weil keine Datei sagt, dass sie benutzt werden. Um sie anzuwenden, nenn diese Datei zusammen mit %1.</translation>
+        <source>These changes were not applied, because no file says that they are used. To apply them, list this file after %1 in COMPOSE_FILE in .env.</source>
+        <translation>Diese Änderungen wurden nicht angewendet, weil keine Datei sagt, dass sie benutzt werden. Um sie anzuwenden, trag diese Datei nach %1 in COMPOSE_FILE in .env ein.</translation>
     </message>
     <message>
         <source>These included services were not read. HA Lab follows single files that are at hand, %1 steps deep.</source>
@@ -13130,8 +13130,8 @@ hochverfügbar</translation>
         <translation>HA Lab liest %1 nicht. Führe halab pair mit einer Kopie der Dateien aus, die es schreibt, etwa /etc der Maschine, und übertrage den Patch.</translation>
     </message>
     <message>
-        <source>%1 So HA Lab finds no %2 that it can double.</source>
-        <translation>%1 Deshalb findet HA Lab keinen %2, den es verdoppeln kann.</translation>
+        <source>HA Lab finds no %2 that it can double. %1</source>
+        <translation>HA Lab findet keinen %2, den es verdoppeln kann. %1</translation>
     </message>
     <message>
         <source>No file here starts this %1. Add its Compose file, unit or manifest to the folder.</source>

@@ -4263,8 +4263,8 @@
         <translation>Il n&apos;y a pas de .env. HA Lab prend les valeurs communes aux autres fichiers de variables.</translation>
     </message>
     <message>
-        <source>These changes were not applied, because no file says that they are used. To apply them, name this file together with %1.</source>
-        <translation>Ces modifications ne sont pas appliquées, car aucun fichier ne dit qu&apos;elles servent. Pour les appliquer, indiquez ce fichier avec %1.</translation>
+        <source>These changes were not applied, because no file says that they are used. To apply them, list this file after %1 in COMPOSE_FILE in .env.</source>
+        <translation>Ces modifications ne sont pas appliquées, car aucun fichier ne dit qu&apos;elles servent. Pour les appliquer, ajoutez ce fichier après %1 dans COMPOSE_FILE, dans .env.</translation>
     </message>
     <message>
         <source>These included services were not read. HA Lab follows single files that are at hand, %1 steps deep.</source>
@@ -13130,8 +13130,8 @@ en haute disponibilité</translation>
         <translation>HA Lab ne lit pas %1. Lancez halab pair sur une copie des fichiers qu&apos;il écrit, comme le /etc de la machine, puis reportez le patch.</translation>
     </message>
     <message>
-        <source>%1 So HA Lab finds no %2 that it can double.</source>
-        <translation>%1 HA Lab ne trouve donc aucun %2 à doubler.</translation>
+        <source>HA Lab finds no %2 that it can double. %1</source>
+        <translation>HA Lab ne trouve aucun %2 à doubler. %1</translation>
     </message>
     <message>
         <source>No file here starts this %1. Add its Compose file, unit or manifest to the folder.</source>

@@ -65,7 +65,7 @@ Status checkBothAreStarted(const PairDraft& draft)
     for (const deploy::Gap& gap : input.deployment.gaps)
         if (gap.reason == deploy::Gap::Reason::Skipped && gap.location.line > 0 && gap.key.empty())
             return refuseInput(
-                gap.location, I18n::tr("%1 So HA Lab finds no %2 that it can double."), {gap.text, program});
+                gap.location, I18n::tr("HA Lab finds no %2 that it can double. %1"), {gap.text, program});
     if (unstarted != members.end())
         return refuseInput({.file = (*unstarted)->location.file},
             I18n::tr("No file here starts this %1. Add its Compose file, unit or manifest to the folder."), {program});

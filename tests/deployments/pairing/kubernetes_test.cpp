@@ -167,6 +167,15 @@ const std::vector<PodCase> patchedPods{
     {"two overlays", "deployments", withOverlays("namespace: live", "namespace: trial"),
         {"peer=alertmanager-2:9094", "$(PAIR_NAMESPACE)", "also changes staging/kustomization.yaml", "!.live",
             "apply -k prod", "!apply -k ."}},
+    {"labels and annotations of a claim", "deployments",
+        {{"kind: PersistentVolumeClaim\nmetadata:\n",
+            "kind: PersistentVolumeClaim\nmetadata:\n  labels: {backup: daily}\n"
+            "  annotations: {owner: quay, pv.kubernetes.io/bind-completed: 'yes'}\n"}},
+        {"name: prometheus-2\n  namespace: harbour\n  labels:\n    backup: daily\n  annotations:\n    owner: "
+         "quay\nspec:"}},
+    {"kustomization with a chart", "deployments",
+        {{"+kustomization.yaml", "resources: [monitoring.yaml]\nhelmCharts: [{name: redis}]\n"}},
+        {"kubectl kustomize --enable-helm . | kubectl apply -f -", "!apply -k"}},
     {"half-built", "operator",
         {{"replicas: 1", "replicas: 2"},
             {"  ruleSelector:", "  replicas: 2\n  storage: {volumeClaimTemplate: {spec: {}}}\n  ruleSelector:"}},

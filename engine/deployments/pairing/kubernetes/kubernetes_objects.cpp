@@ -81,14 +81,14 @@ bool hasService(const PairDraft& draft, const PairMember& member, const std::str
 }
 
 void appendObject(PairDraft& draft, const YamlPlace& neighbour, const std::string& header, const std::string& name,
-    const std::string& spec, const std::string& reason)
+    const std::string& spec, const std::string& reason, const std::string& metadata)
 {
     const std::string nameSpace = draft.read(neighbour / "metadata" / "namespace").scalar;
     std::string text = draft.text(neighbour.file);
     text += std::string(text.ends_with('\n') ? "" : "\n") + "---\n";
     text += header + "\nmetadata:\n  name: " + yaml::quoteScalar(name) + "\n" +
-        (nameSpace.empty() ? "" : "  namespace: " + yaml::quoteScalar(nameSpace) + "\n") + "spec:\n" +
-        yaml::indentedText(spec, 2);
+        (nameSpace.empty() ? "" : "  namespace: " + yaml::quoteScalar(nameSpace) + "\n") +
+        yaml::indentedText(metadata, 2) + "spec:\n" + yaml::indentedText(spec, 2);
     draft.write(neighbour.file, text, reason);
 }
 

@@ -30,8 +30,8 @@ Result<YamlPlace> findContainerOf(const PairDraft& draft, const PairMember& memb
 
 /// Returns true if a Service of the member's cluster has this name.
 bool hasService(const PairDraft& draft, const PairMember& member, const std::string& name);
-/// Appends an object in the namespace of the object `neighbour`.
+/// Appends an object in the namespace of the object `neighbour`. `metadata` is YAML with its further keys.
 void appendObject(PairDraft& draft, const YamlPlace& neighbour, const std::string& header, const std::string& name,
-    const std::string& spec, const std::string& reason);
+    const std::string& spec, const std::string& reason, const std::string& metadata = {});
 
 } // namespace halab::pairing

@@ -4,6 +4,7 @@
 #include "base/yaml_writer.h"
 #include "deploy/sources/commands.h"
 #include "deploy/sources/kubernetes/appliers.h"
+#include "deploy/sources/kubernetes/generator.h"
 #include "pairing/kubernetes/kubernetes_steps.h"
 
 #include <algorithm>
@@ -110,8 +111,9 @@ public:
                     isUndo ? "Remove the second monitoring servers" : "Run the monitoring servers as a pair"}}}};
         RolloutStep apply{.text = I18n::tr("Apply the files as you always do, for example:")};
         if (isKustomizationFile(entryFile())) {
-            for (const std::string& folder : listKustomizations())
-                addApplyAction(apply, folder, {.kustomization = folder.empty() ? "." : folder});
+            for (const auto& [folder, hasCharts] : listKustomizations())
+                addApplyAction(
+                    apply, folder, {.kustomization = folder.empty() ? "." : folder, .rendersCharts = hasCharts});
             return {apply};
         }
         action::Words manifests;
@@ -198,19 +200,21 @@ private:
         return found == m_applied.end() ? nullptr : &*found;
     }
 
-    /// Returns the folder of each kustomization that deploys a server of the pair.
-    std::set<std::string> listKustomizations() const
+    /// Returns the folder of each kustomization that deploys a server of the pair, and whether its cluster has charts.
+    std::map<std::string, bool> listKustomizations() const
     {
-        std::set<std::string> out{folderOf(entryFile())};
+        std::map<std::string, bool> out{{folderOf(entryFile()), false}};
         for (const deploy::kubernetes::ManifestCluster& cluster : m_manifests.clusters()) {
             const auto isInCluster = [&](const PairMember& member) {
                 return deploy::entryFileOf(m_draft.input(), *member.server) == cluster.file;
             };
             if (!isKustomizationFile(cluster.file) || std::ranges::none_of(m_draft.members(), isInCluster))
                 continue;
-            out.insert(folderOf(cluster.file));
+            const bool hasCharts =
+                std::ranges::contains(cluster.objects, deploy::kubernetes::kustomizeChartKind, &Manifest::kind);
+            out[folderOf(cluster.file)] = hasCharts;
             for (const std::string& file : cluster.joinedFiles)
-                out.insert(folderOf(file));
+                out[folderOf(file)] = hasCharts;
         }
         return out;
     }

@@ -31,6 +31,18 @@ std::string formatCommonPod(const KubernetesWorkload& workload)
     return yaml::canonicalYaml(pod, {"hostname"});
 }
 
+/// Returns the labels and annotations that the copy of an object gets, as YAML. Annotations in which Kubernetes records
+/// the state of the original are left out.
+std::string formatMetadataOfCopy(yaml::Node metadata)
+{
+    std::erase_if(ensureMember(metadata, "annotations").members,
+        [](const yaml::Member& annotation) { return annotation.key.scalar.contains(".kubernetes.io/"); });
+    std::erase_if(metadata.members, [](const yaml::Member& member) {
+        return (member.key.scalar != "labels" && member.key.scalar != "annotations") || member.value.members.empty();
+    });
+    return metadata.members.empty() ? "" : yaml::formatYaml(metadata);
+}
+
 /// Writes a second workload. It gets other labels, so that the Services of the first server, and their clients, stay
 /// with that one.
 class WorkloadCopy {
@@ -75,7 +87,7 @@ public:
         if (memberAt(&m_spec, "template.spec.hostname") != nullptr)
             ensureMember(templatePart("spec"), "hostname").scalar += m_suffix;
         appendObject(m_draft, m_place, "apiVersion: apps/v1\nkind: " + m_workload.kind, name, yaml::formatYaml(m_spec),
-            describeSibling());
+            describeSibling(), formatMetadataOfCopy(m_draft.read(m_place / "metadata")));
         return {};
     }
 
@@ -130,7 +142,7 @@ private:
                 return m_cluster.find("PersistentVolumeClaim", m_workload.nameSpace, other) != nullptr;
             });
             appendObject(m_draft, m_place, "apiVersion: v1\nkind: PersistentVolumeClaim", name, yaml::formatYaml(spec),
-                describeSibling());
+                describeSibling(), formatMetadataOfCopy(*claim->root->find("metadata")));
             return {};
         }
         return refuseAt(originalServerOf(m_draft, m_first).location,

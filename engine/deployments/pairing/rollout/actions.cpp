@@ -181,6 +181,9 @@ std::string formatKubectl(const std::string& nameSpace)
 
 Words formatAction(const action::ApplyManifests& action)
 {
+    if (action.rendersCharts)
+        return {"kubectl kustomize --enable-helm " + formatPath(action.kustomization) + " | " +
+            formatKubectl(action.nameSpace) + "apply -f -"};
     return {formatKubectl(action.nameSpace) + "apply" +
         (action.kustomization.empty() ? formatOptions("-f", action.files) : " -k " + formatPath(action.kustomization))};
 }

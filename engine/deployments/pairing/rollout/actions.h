@@ -109,6 +109,7 @@ struct RunAmtool {
 struct ApplyManifests {
     Words files = {};
     std::string kustomization = {}; ///< A folder, in place of `files`.
+    bool rendersCharts = false; ///< True if the kustomization has `helmCharts`, which `kubectl apply -k` refuses.
     std::string nameSpace = {}; ///< Empty for that of the files, or the current one.
 };
 

@@ -118,6 +118,20 @@ std::vector<std::string> mainFiles(
     return out;
 }
 
+/// Returns the folder of the project that the file belongs to. An override file may lie below the file that it changes.
+std::string findProjectFolder(DeploymentInput& input, const std::string& name, const std::vector<std::string>& names)
+{
+    const auto& services = *servicesOf(input, name);
+    const auto isChanged = [&](const std::string& file) { return haveCommonKey(services, *servicesOf(input, file)); };
+    for (std::string folder = folderOf(name); !isSelfContained(services); folder = folderOf(folder)) {
+        if (std::ranges::any_of(mainFiles(input, folder, names), isChanged))
+            return folder;
+        if (folder == folderOf(folder))
+            break;
+    }
+    return folderOf(name);
+}
+
 /// A `docker compose up` or `docker stack deploy` command in a script.
 struct StartCommand {
     std::string folder;
@@ -201,10 +215,10 @@ std::vector<ComposeProject> groupIntoProjects(
                 .files = {name}});
         } else if (changesServer(input, services, mainProject.files)) {
             input.deployment.gaps.push_back({.reason = Gap::Reason::Skipped,
-                .location = {.file = name},
+                .location = locationOf(services, name),
                 .text =
                     formatText(I18n::tr("These changes were not applied, because no file says that they are used. To "
-                                        "apply them, name this file together with %1."),
+                                        "apply them, list this file after %1 in COMPOSE_FILE in .env."),
                         {mainProject.files.front()})});
         }
     }
@@ -362,7 +376,7 @@ std::vector<ComposeProject> findProjects(DeploymentInput& input)
     std::map<std::string, std::vector<std::string>> folders;
     for (const std::string& name : names)
         if (!layered.contains(name))
-            folders[folderOf(name)].push_back(name);
+            folders[findProjectFolder(input, name, names)].push_back(name);
     for (auto& [folder, candidates] : folders) {
         auto available = candidates;
         std::ranges::copy_if(layered, std::back_inserter(available),
