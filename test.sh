@@ -2,9 +2,9 @@
 # Installs what is missing, builds, and runs tests.
 #
 #   ./test.sh                  the quick tier
-#   ./test.sh --all            every test; also unpacks the real programs into ~/.cache, and installs a browser
+#   ./test.sh --all            all tiers; also unpacks the real programs into ~/.cache, and installs a browser
 #   ./test.sh -R '^lab\.'      the tests of both tiers that these arguments of ctest select
-#   ./test.sh --thorough       any of the above with every lab in each sweep, instead of a sample
+#   ./test.sh --thorough       any of the above with whole sweeps instead of samples. --all then adds the soak test
 #   ./test.sh --preset=asan    any of the above with another preset than `quick`
 #
 # The last line is the summary. Before it, the run lists what was skipped and the command that would supply it.

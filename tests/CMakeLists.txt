@@ -93,7 +93,10 @@ halab_verify_tiers()
 # The longest begin first, also in a new build folder, where ctest has no times of an earlier run.
 set_tests_properties(web.labs web.page app.every_state app.window_size app.lesson app.exercises app.loopback lab.any_way
     lab.omitted_steps oracle.config_keys_0.33 oracle.remote_write oracle.mixed_four oracle.running_pair
-    oracle.running_pair_0.28 oracle.running_pair_0.33 oracle.try_commands installed.nonsense PROPERTIES COST 100)
+    oracle.running_pair_0.28 oracle.running_pair_0.33 oracle.try_commands installed.nonsense
+    installed.interrupted_writes pairing.rollout_run pairing.secret_audience rootcause.design_sweep rootcause.drill_shortcuts
+    scripts.manual lab.on_call lab.true_sentences app.drafts app.class_labs terminal.real_terminal web.links web.reload
+    PROPERTIES COST 100)
 set_tests_properties(app.class app.course_day app.time export.debian_runs lab.any_way_loopback oracle.config_keys
     oracle.config_keys_0.28 oracle.discovery oracle.discovery_files oracle.explain oracle.explain_0.28 oracle.explain_0.33
     oracle.prometheus_pair oracle.real_programs app.exercises.quick app.exercises.quick2 app.lesson.quick lab.every_lab

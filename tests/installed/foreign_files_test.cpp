@@ -2,6 +2,7 @@
 
 #include "scripts/shell.h"
 #include "support/registry.h"
+#include "support/sweep.h"
 
 #include <vector>
 
@@ -53,7 +54,7 @@ private Q_SLOTS:
     static void replacesOnlyEarlierOutputs_data()
     {
         QTest::addColumn<QString>("script");
-        for (const auto& output : outputs()) {
+        for (const auto& output : halab::test::sampleOf(outputs())) {
             QString script = "echo '%3' | tee %2 >before; fails %4 halab %1 2>said; cat said; grep -qF ${file%/*} "
                              "said; cmp before %2";
             if (output.replacesEmptyFile)

@@ -3,6 +3,7 @@
 
 #include "installed/traced_command.h"
 #include "support/registry.h"
+#include "support/sweep.h"
 
 #include <QTemporaryDir>
 #include <QTest>
@@ -144,13 +145,13 @@ private Q_SLOTS:
                     fault += std::string("lost ") + line;
             return fault.empty() ? fault : fault + "from a state with " + listDifferences(state, before);
         };
-        for (const FolderState& state : states)
+        for (const FolderState& state : sampleOf(states))
             QCOMPARE(findFault(state, stopsRecovery ? &recoveryStates : nullptr), "");
-        for (const FolderState& state : recoveryStates)
+        for (const FolderState& state : sampleOf(recoveryStates))
             QCOMPARE(findFault(state, nullptr), "");
         qInfo("%zu states of the command, %zu of its recovery", states.size(), recoveryStates.size());
 
-        for (FolderState state : editedFile.isEmpty() ? std::set<FolderState>() : states) {
+        for (FolderState state : sampleOf(editedFile.isEmpty() ? std::set<FolderState>() : states)) {
             state.at(editedFile.toStdString()).content += laterEdit;
             for (auto& file : state) // An editor may replace the file.
                 file.second.hardLinkOf.clear();

@@ -4,6 +4,7 @@
 #include "oracle/check_config.h"
 #include "oracle/config_blocks.h"
 #include "support/registry.h"
+#include "support/sweep.h"
 
 using namespace halab::test;
 using namespace config_blocks;
@@ -86,7 +87,8 @@ private:
         QTest::addColumn<int>("block");
         for (std::size_t i = 0; i < blocks().size(); ++i)
             if (comparedTraits().isAtLeast(blocks()[i].since))
-                QTest::newRow(blocks()[i].name) << static_cast<int>(i);
+                if (isRowSampled())
+                    QTest::newRow(blocks()[i].name) << static_cast<int>(i);
     }
 
     RealPrinter m_real;

@@ -10,6 +10,17 @@ class SweepTest : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
+    static void tableSampleHasEveryThirdCase()
+    {
+        const auto listSample = [] { return std::ranges::to<QList<int>>(sampleOf(QList{1, 2, 3, 4, 5})); };
+        qunsetenv("HALAB_SAMPLE");
+        QCOMPARE(listSample(), QList({1, 2, 3, 4, 5}));
+        qputenv("HALAB_SAMPLE", "silence-sync");
+        QCOMPARE(listSample(), QList({1, 4}));
+        QCOMPARE(
+            QList({isRowSampled(), isRowSampled(), isRowSampled(), isRowSampled()}), QList({true, false, false, true}));
+    }
+
     static void sampleHasItsShareAndTheNamedLabs()
     {
         qunsetenv("HALAB_SAMPLE");

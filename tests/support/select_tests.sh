@@ -2,6 +2,7 @@
 # shellcheck shell=bash disable=SC2034
 
 subset_tests='[.]quick[0-9]*$' # each repeats some functions of a class outside the quick tier
+soak_tests='^app[.]window_memory$' # takes minutes, and has no smaller sample
 
 # parse_test_arguments ARGUMENT...: sets `preset`, `thorough`, `ctest_arguments` and `tier`: quick, all or selection.
 parse_test_arguments() {
@@ -31,6 +32,7 @@ parse_test_arguments() {
     done
     [ "$tier" != quick ] || ctest_arguments+=(-L '^quick$')
     [ "$tier" != all ] || excluded+="|$subset_tests"
+    [ "$tier" != all ] || $thorough || excluded+="|$soak_tests"
     [ -z "$excluded" ] || ctest_arguments+=(-E "${excluded#|}")
 }
 

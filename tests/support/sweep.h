@@ -6,11 +6,15 @@
 // share of the others. Without the variable, as with `./test.sh --thorough`, a sweep has all its rows.
 
 #include <QDir>
+#include <QHash>
 #include <QTest>
+
+#include <ranges>
+#include <utility>
 
 namespace halab::test {
 
-inline constexpr int sweepShareCount = 6;
+inline constexpr int sweepShareCount = 12, tableShareCount = 3;
 
 /// Returns false if sweeps take a sample. A short table chooses its own.
 inline bool isWholeSweep() { return !qEnvironmentVariableIsSet("HALAB_SAMPLE"); }
@@ -27,6 +31,26 @@ inline bool isSwept(const QString& input)
     const QString name = input.section(u'/', -1);
     return isWholeSweep() || qEnvironmentVariable("HALAB_SAMPLE").split(u' ').contains(name) ||
         isInShare(name, QTest::currentTestFunction());
+}
+
+/// Counts one more row of the current test function, and returns whether the function takes it.
+inline bool isRowSampled()
+{
+    static QHash<QByteArray, int> rowCounts;
+    return rowCounts[QTest::currentTestFunction()]++ % tableShareCount == 0 || isWholeSweep();
+}
+
+/// Returns every third of `cases`, starting with the first, or all of them in a whole sweep.
+template <typename Cases> auto sampleOf(Cases&& cases)
+{
+    return std::forward<Cases>(cases) | std::views::stride(isWholeSweep() ? 1 : tableShareCount);
+}
+
+/// Adds a row to a table of slow cases. A sample has every third row, starting with the first.
+template <typename... Values> void addSampledRow(const QString& name, const Values&... values)
+{
+    if (isRowSampled())
+        (QTest::newRow(qPrintable(name)) << ... << values);
 }
 
 /// Returns the folder names of the exercises and challenges. A lab with incidents has tests of its own.

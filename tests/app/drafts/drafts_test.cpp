@@ -18,6 +18,7 @@
 #include <QMessageBox>
 #include <QSettings>
 
+#include <array>
 #include <csignal>
 #include <string>
 #include <utility>
@@ -144,7 +145,8 @@ private Q_SLOTS:
         for (const char* holder : {"window", "terminal", "class", "votes"})
             for (const auto& [name, number] :
                 {std::pair("TERM", SIGTERM), {"INT", SIGINT}, {"HUP", SIGHUP}, {"KILL", SIGKILL}})
-                QTest::addRow("%s-%s", holder, name) << holder << number;
+                if (test::isRowSampled())
+                    QTest::addRow("%s-%s", holder, name) << holder << number;
     }
     static void survivesSignal()
     {
@@ -188,11 +190,11 @@ private Q_SLOTS:
     {
         QTest::addColumn<QString>("talk");
         QTest::addColumn<int>("presses");
-        for (const int presses : {0, 2, 7, 12, 19, 26})
+        for (const int presses : test::sampleOf(std::array{2, 0, 7, 12, 19, 26}))
             QTest::addRow("hour-%d", presses) << "hour" << presses;
         for (int presses = 0; presses < qEnvironmentVariableIntValue("HALAB_CASES"); ++presses)
             QTest::addRow("each-%d", presses) << "hour" << presses;
-        for (const int presses : {1, 4, 8})
+        for (const int presses : test::sampleOf(std::array{4, 1, 8}))
             QTest::addRow("2-%d", presses) << "2" << presses;
     }
     static void returnsToSlide()

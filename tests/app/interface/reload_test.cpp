@@ -14,6 +14,7 @@
 #include "pairing/pair_inputs.h"
 #include "support/incidents.h"
 #include "support/registry.h"
+#include "support/sweep.h"
 
 #include <QInputDialog>
 #include <QLabel>
@@ -132,7 +133,8 @@ private Q_SLOTS:
         QTest::addColumn<QString>("source");
         for (const char* address : {"language=en", "lab=silence-sync"})
             for (const char* source : {"labs/lab/recordings/version-1.halab", "compare/logs/not-connected/*.log"})
-                QTest::addRow("%s, %s", address, source) << address << source;
+                if (test::isRowSampled())
+                    QTest::addRow("%s, %s", address, source) << address << source;
     }
     static void keepsPageOfOpenedFiles()
     {

@@ -9,6 +9,7 @@
 #include "gui/workspace/panes/bottom_pane.h"
 #include "gui/workspace/panes/lab_panes.h"
 #include "support/registry.h"
+#include "support/sweep.h"
 
 #include <QAbstractButton>
 #include <QLabel>
@@ -80,16 +81,16 @@ private Q_SLOTS:
         QTest::addColumn<QSize>("size");
         QTest::addColumn<double>("text");
         QTest::addColumn<int>("fold");
-        QTest::newRow("large") << QSize(1440, 900) << 1.0 << int(Fold::Nothing);
-        QTest::newRow("laptop") << QSize(1366, 768) << 1.0 << int(Fold::Nothing);
-        QTest::newRow("small") << QSize(1024, 640) << 1.0 << int(Fold::Nothing);
-        QTest::newRow("laptop-125") << QSize(1366, 768) << 1.25 << int(Fold::Nothing);
-        QTest::newRow("small-150") << QSize(1024, 640) << 1.5 << int(Fold::AllButGuide);
-        QTest::newRow("large-200") << QSize(1440, 900) << 2.0 << int(Fold::AllButGuide);
+        test::addSampledRow("large", QSize(1440, 900), 1.0, int(Fold::Nothing));
+        test::addSampledRow("laptop", QSize(1366, 768), 1.0, int(Fold::Nothing));
+        test::addSampledRow("small", QSize(1024, 640), 1.0, int(Fold::Nothing));
+        test::addSampledRow("laptop-125", QSize(1366, 768), 1.25, int(Fold::Nothing));
+        test::addSampledRow("small-150", QSize(1024, 640), 1.5, int(Fold::AllButGuide));
+        test::addSampledRow("large-200", QSize(1440, 900), 2.0, int(Fold::AllButGuide));
         // QT_FONT_DPI=200 doubles all sizes, which leaves these logical screen sizes.
-        QTest::newRow("large-dpi-200") << QSize(692, 432) << 1.0 << int(Fold::AllButGuide);
-        QTest::newRow("small-dpi-200") << QSize(492, 307) << 1.0 << int(Fold::Everything);
-        QTest::newRow("small-200") << QSize(1024, 640) << 2.0 << int(Fold::Everything);
+        test::addSampledRow("large-dpi-200", QSize(692, 432), 1.0, int(Fold::AllButGuide));
+        test::addSampledRow("small-dpi-200", QSize(492, 307), 1.0, int(Fold::Everything));
+        test::addSampledRow("small-200", QSize(1024, 640), 2.0, int(Fold::Everything));
     }
 
     /// Verifies the collapse level for each size. Each pane from panesToCheck() must then be displayable without

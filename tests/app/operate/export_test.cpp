@@ -13,6 +13,7 @@
 #include "gui/operate/export/export_summary_view.h"
 #include "gui/operate/export/pair_list.h"
 #include "support/registry.h"
+#include "support/sweep.h"
 
 #include <QCheckBox>
 #include <QClipboard>
@@ -384,9 +385,9 @@ private Q_SLOTS:
     {
         QTest::addColumn<QSize>("size");
         QTest::addColumn<double>("text");
-        QTest::newRow("large") << QSize(1440, 900) << 1.0;
-        QTest::newRow("small") << QSize(1024, 640) << 1.0;
-        QTest::newRow("large-200") << QSize(1440, 900) << 2.0;
+        test::addSampledRow("large", QSize(1440, 900), 1.0);
+        test::addSampledRow("small", QSize(1024, 640), 1.0);
+        test::addSampledRow("large-200", QSize(1440, 900), 2.0);
     }
 
     void capturesScreenshots()

@@ -8,6 +8,7 @@
 #include "export/target.h"
 #include "support/design_texts.h"
 #include "support/registry.h"
+#include "support/sweep.h"
 
 #include <QDirIterator>
 #include <QFile>
@@ -111,7 +112,8 @@ private Q_SLOTS:
         QTest::addColumn<unsigned>("seed");
         unsigned seed = 0;
         for (const char* target : {"compose", "compose-two-machines", "debian"})
-            QTest::newRow(target) << target << ++seed;
+            if (test::isRowSampled())
+                QTest::newRow(target) << target << ++seed;
     }
     void alternatingEditsAllSurvive()
     {

@@ -8,6 +8,7 @@
 #include "pairing/pair_inputs.h"
 #include "support/company_design.h"
 #include "support/registry.h"
+#include "support/sweep.h"
 
 #include <QAbstractButton>
 #include <QTemporaryDir>
@@ -96,12 +97,9 @@ private Q_SLOTS:
     {
         QTest::addColumn<QString>("otherEdit");
         QTest::addColumn<QString>("omission");
-        QTest::newRow("only a rule") << ""
-                                     << "";
-        QTest::newRow("and a replica") << "alertmanager"
-                                       << "";
-        QTest::newRow("and two replicas") << "alertmanager alertmanager"
-                                          << "adds only the second";
+        test::addSampledRow("only a rule", "", "");
+        test::addSampledRow("and a replica", "alertmanager", "");
+        test::addSampledRow("and two replicas", "alertmanager alertmanager", "adds only the second");
     }
     void includesOrNamesEditsOfWindow()
     {

@@ -10,6 +10,7 @@
 #include "gui/views/topology/topology_export.h"
 #include "gui/views/topology/topology_view.h"
 #include "support/registry.h"
+#include "support/sweep.h"
 
 #include <QAccessible>
 #include <QMenu>
@@ -243,7 +244,8 @@ private Q_SLOTS:
         const int seed = std::max(1, qEnvironmentVariableIntValue("HALAB_SEED"));
         std::mt19937 random{unsigned(seed)};
         std::size_t labels = 0;
-        for (int i = 0; i < std::max(200, qEnvironmentVariableIntValue("HALAB_CASES")); ++i) {
+        for (int i = 0; i < std::max(test::isWholeSweep() ? 200 : 50, qEnvironmentVariableIntValue("HALAB_CASES"));
+             ++i) {
             const auto cluster = std::make_shared<const lab::Snapshot>(large_picture::randomCluster(random));
             // The size of the topology view in windows of 1366 × 768 and 1920 × 1080.
             for (const QSize size : {QSize(704, 400), QSize(1258, 712)}) {

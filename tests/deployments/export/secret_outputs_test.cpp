@@ -10,6 +10,7 @@
 #include "support/registry.h"
 #include "support/sample_links.h"
 #include "support/small_lab.h"
+#include "support/sweep.h"
 
 using namespace halab;
 using test::secret_table::findLeak;
@@ -25,7 +26,8 @@ class SecretOutputsTest : public QObject {
     {
         QTest::addColumn<int>("unused");
         for (const auto& [name, style] : test::secret_table::styles)
-            QTest::newRow(name.c_str()) << 0;
+            if (test::isRowSampled())
+                QTest::newRow(name.c_str()) << 0;
     }
     static const std::string& currentYamlStyle() { return test::secret_table::styles.at(QTest::currentDataTag()); }
 
@@ -163,7 +165,8 @@ private Q_SLOTS:
                  "url: 'https://a.example/hush%zz'", "url: 'hush:x@a.example'",
                  "url: 'http://a/', http_config: {basic_auth: hush}",
                  "url: 'http://a/', http_config: {authorization: hush-and-much-more}"})
-            QTest::newRow(settings) << 0;
+            if (test::isRowSampled())
+                QTest::newRow(settings) << 0;
     }
     void errorsHaveNoSecrets()
     {

@@ -4,6 +4,7 @@
 #include "base/text.h"
 #include "export/export_support.h"
 #include "support/registry.h"
+#include "support/sweep.h"
 #include "verdict/export_trial.h"
 
 using namespace halab;
@@ -71,7 +72,7 @@ private Q_SLOTS:
     {
         QTest::addColumn<QString>("target");
         for (const auto& target : exports::exportTargets())
-            QTest::newRow(target.name.data()) << target.name.data();
+            addSampledRow(target.name.data(), target.name.data());
     }
     void soundExportSurvivesEachServer()
     {
@@ -99,7 +100,7 @@ private Q_SLOTS:
         for (const char* column : {"target", "before", "after", "expectedText"})
             QTest::addColumn<QString>(column);
         const auto row = [](const char* name, const char* target, const char* before, const char* after,
-                             const char* says) { QTest::newRow(name) << target << before << after << says; };
+                             const char* says) { addSampledRow(name, target, before, after, says); };
         row("no peers", "compose", ":9094", ":6783", "A Prometheus: two pages");
         row("at home", "debian", "[\"192.0.2.11:9090", "[\"localhost:9090", "No running Prometheus scrapes");
         row("no route", "debian", "receiver: crew", "receiver: nobody", "the receiver nobody, which notifies nobody");

@@ -182,7 +182,7 @@ private Q_SLOTS:
         const QStringList inputs{"compose", "debian", "units", "deployments", "operator", "chart"};
         const int count = std::max(qEnvironmentVariableIntValue("HALAB_SEEDS"), int(inputs.size()));
         for (int seed = 0; seed < count; ++seed)
-            if (isWholeSweep() || seed == 0 || seed == 4) // the sample has Compose and the operator
+            if (isWholeSweep() || seed == 0)
                 QTest::addRow("%s, seed %d", qPrintable(inputs[seed % inputs.size()]), seed)
                     << inputs[seed % inputs.size()] << unsigned(seed);
     }

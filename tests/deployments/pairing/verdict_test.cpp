@@ -2,6 +2,7 @@
 
 #include "pairing/pair_inputs.h"
 #include "support/registry.h"
+#include "support/sweep.h"
 
 using namespace halab;
 using namespace halab::test;
@@ -137,7 +138,8 @@ private Q_SLOTS:
     {
         QTest::addColumn<std::size_t>("index");
         for (std::size_t i = 0; i < verdictCases.size(); ++i)
-            QTest::newRow(verdictCases[i].name) << i;
+            if (isRowSampled())
+                QTest::newRow(verdictCases[i].name) << i;
     }
     static void completesOrRefuses()
     {

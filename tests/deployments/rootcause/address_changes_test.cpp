@@ -5,6 +5,7 @@
 #include "deploy/sources/source.h"
 #include "lint/linter.h"
 #include "support/registry.h"
+#include "support/sweep.h"
 #include "verdict/deployment_drill.h"
 
 #include <QTest>
@@ -116,8 +117,9 @@ private Q_SLOTS:
         QTest::addColumn<bool>("isHarmless");
         for (const Change& change : listChanges())
             for (const QString& platform : QString(change.platforms).split(u' '))
-                QTest::addRow("%s %s=%s", qPrintable(platform), change.slot, change.value)
-                    << platform << change.slot << change.value << (change.effect == Effect::Harmless);
+                if (test::isRowSampled())
+                    QTest::addRow("%s %s=%s", qPrintable(platform), change.slot, change.value)
+                        << platform << change.slot << change.value << (change.effect == Effect::Harmless);
     }
     void passesOnlyHarmlessChanges()
     {

@@ -15,7 +15,7 @@ using namespace halab::test;
 
 namespace drill_shortcuts_test {
 
-constexpr unsigned seedWithThreeAlertmanagers = 2, seedWithSlowIntervals = 33;
+constexpr unsigned seedWithThreeAlertmanagers = 2;
 
 drill::DrillCluster clusterOf(const std::map<std::string, std::string>& files)
 {
@@ -61,8 +61,7 @@ private Q_SLOTS:
     {
         QTest::addColumn<unsigned>("seed");
         for (unsigned seed = 0; seed < seededDesignCount; ++seed)
-            if (isWholeSweep() || seed == drill_shortcuts_test::seedWithThreeAlertmanagers ||
-                seed == drill_shortcuts_test::seedWithSlowIntervals)
+            if (isWholeSweep() || seed == drill_shortcuts_test::seedWithThreeAlertmanagers)
                 QTest::addRow("%u", seed) << seed;
     }
     static void findsWhatTheExhaustiveDrillFinds()

@@ -118,7 +118,7 @@ private Q_SLOTS:
     void rollsOutChangesAndUndoes_data()
     {
         QTest::addColumn<unsigned>("seed");
-        const int count = std::max(qEnvironmentVariableIntValue("HALAB_SEEDS"), isWholeSweep() ? 20 : 7);
+        const int count = std::max(qEnvironmentVariableIntValue("HALAB_SEEDS"), isWholeSweep() ? 20 : 5);
         for (unsigned seed = 0; int(seed) < count; ++seed)
             QTest::addRow("%s, seed %u", stackKinds.at(seed % stackKinds.size()), seed) << seed;
     }

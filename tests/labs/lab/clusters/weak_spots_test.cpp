@@ -7,6 +7,7 @@
 #include "support/opened_cluster.h"
 #include "support/random_design_edits.h"
 #include "support/registry.h"
+#include "support/sweep.h"
 #include "verdict/judge.h"
 
 #include <QTest>
@@ -88,7 +89,7 @@ private Q_SLOTS:
     {
         QTest::addColumn<int>("seed");
         const int first = std::max(1, qEnvironmentVariableIntValue("HALAB_SEED"));
-        for (int i = 0; i < qEnvironmentVariable("HALAB_SEEDS", "3").toInt(); ++i)
+        for (int i = 0; i < qEnvironmentVariable("HALAB_SEEDS", test::isWholeSweep() ? "3" : "1").toInt(); ++i)
             QTest::addRow("seed %d", first + i) << first + i;
     }
     void greenClusterSurvivesEachFault()

@@ -4,6 +4,7 @@
 #include "lab/course/incident_repairs.h"
 #include "support/forked.h"
 #include "support/registry.h"
+#include "support/sweep.h"
 
 using namespace std::chrono_literals;
 namespace it = halab::test::incident;
@@ -220,7 +221,7 @@ private Q_SLOTS:
             {"for-too-long-and-pager-port", {{"one of two faults", editRule("for", "4s")}}},
             {"dead-alertmanager-and-path-prefix", {{"one of two faults", it::restartEverything}}},
         };
-        for (const auto& [cause, attempts] : cases)
+        for (const auto& [cause, attempts] : halab::test::sampleOf(cases))
             verifyAttempts(*it::open(halab::test::incidentWith(cause)), attempts);
     }
 

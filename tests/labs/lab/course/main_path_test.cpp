@@ -6,6 +6,7 @@
 #include "lab/student_script.h"
 #include "support/registry.h"
 #include "support/shared_drill_runs.h"
+#include "support/sweep.h"
 
 #include <algorithm>
 
@@ -28,8 +29,9 @@ void addLabsWithGoal()
     QTest::addColumn<int>("part");
     const auto items = loadMainPath().days.front();
     for (std::size_t i = 1; i < items.size(); ++i)
-        QTest::newRow(items[i].lab.c_str())
-            << QString::fromStdString(items[i].lab) << int(i <= 2 ? LabPart::Goal : LabPart::Short);
+        if (halab::test::isSwept(items[i].lab.c_str()))
+            QTest::newRow(items[i].lab.c_str())
+                << QString::fromStdString(items[i].lab) << int(i <= 2 ? LabPart::Goal : LabPart::Short);
 }
 
 SessionOptions optionsOf(const QString& name, LabPart part)
