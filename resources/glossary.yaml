@@ -449,18 +449,18 @@ terms:
         Un serveur relit ses fichiers de configuration pendant qu'il tourne. Des options modifiées demandent un
         redémarrage.
   - en:
-      term: stand-in
-      also: [stand-ins]
+      term: mock
+      also: [mocks]
       text: A small server in the lab that plays a real service, such as Slack. No notification leaves your machine.
     de:
-      term: Stellvertreter
-      also: [Stellvertretern, Stellvertreters]
+      term: Mock
+      also: [Mocks]
       text: >-
         Ein kleiner Server im Lab, der einen echten Dienst spielt, zum Beispiel Slack. Keine Benachrichtigung verlässt
         deinen Rechner.
     fr:
-      term: doublure
-      also: [doublures]
+      term: simulacre
+      also: [simulacres]
       text: >-
         Un petit serveur du lab qui joue un vrai service, par exemple Slack. Aucune notification ne quitte votre machine.
   - en:

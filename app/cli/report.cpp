@@ -15,7 +15,7 @@ namespace {
 
 constexpr char reportDescription[] =
     "Writes a report of a recorded run, as PDF and as a web page in a single file. The report contains the questions, "
-    "your predictions and answers, the events, the points with their reasons, and pictures of the cluster at the "
+    "your predictions and answers, the events, the points with their reasons, and images of the topology at the "
     "important moments. No display is needed. Exit code: 0 success, 2 a report could not be written.";
 
 int printReportUsageError(const std::string& message)

@@ -5,8 +5,8 @@ texts:
     de: Ein hochverfügbares Paar bauen
   - en: Turn two separate machines into a pair that survives the loss of any one program
     de: Aus zwei getrennten Maschinen ein Paar machen, das den Ausfall jedes einzelnen Programms übersteht
-  - en: Prove it with a trial, and say what is still a single point of failure
-    de: Es mit einem Probelauf beweisen und sagen, welche Stelle noch allein alles lahmlegen kann
+  - en: Prove it with a drill, and say what is still a single point of failure
+    de: Es mit einem Ausfalltest beweisen und sagen, welche Stelle noch allein alles lahmlegen kann
   - en: 25 minutes
     de: 25 Minuten
   - en: 3 minutes
@@ -99,16 +99,16 @@ texts:
     de: 'Beide Alertmanager brauchen `--cluster.peer`. Beide Prometheus-Server brauchen beide Adressen unter `alerting` und `alert_relabel_configs` mit `action: labeldrop`. Außerdem brauchen sie einen Job, der alle vier Programme scrapt, und einen Alarm auf dessen `up`.'
   - en: Test the pair
     de: Das Paar testen
-  - en: Start the trial
-    de: Probelauf starten
+  - en: Start the drill
+    de: Ausfalltest starten
   - en: network between the machines cut
     de: Netz zwischen den Maschinen getrennt
   - en: one notification
     de: eine Benachrichtigung
   - en: '{{from}} sent it {{elapsed}} after the failure.'
     de: '{{from}} hat sie {{elapsed}} nach dem Ausfall gesendet.'
-  - en: You changed the configuration after the linter had found nothing. Repair what it finds now, and start the trial again.
-    de: Du hast die Konfiguration geändert, nachdem der Linter nichts mehr gefunden hatte. Repariere, was er jetzt findet, und starte den Probelauf noch einmal.
+  - en: You changed the configuration after the linter had found nothing. Repair what it finds now, and start the drill again.
+    de: Du hast die Konfiguration geändert, nachdem der Linter nichts mehr gefunden hatte. Repariere, was er jetzt findet, und starte den Ausfalltest noch einmal.
   - en: The webhook received {{count}} notifications in this round instead of 1. Which Alertmanagers had the alert?
     de: Der Webhook hat in dieser Runde {{count}} Benachrichtigungen erhalten statt 1. Welche Alertmanager hatten den Alarm?
   - en: “resolved” arrives
@@ -154,13 +154,13 @@ texts:
 
       {{do export TARGET FOLDER}} to get your pair as files for compose, systemd or Kubernetes. Read what the export adds or changes, and why.
 
-      Then repeat the trial on your own machines: stop each program once while something is down, and count the notifications. Send a heartbeat to an outside service, over the same path as your notifications.
+      Then repeat the drill on your own machines: stop each program once while something is down, and count the notifications. Send a heartbeat to an outside service, over the same path as your notifications.
     de: |-
       Ein Paar übersteht einen Ausfall, wenn jeder Alarm mit denselben Labels beide Alertmanager erreicht und diese ein Cluster bilden.
 
       {{do export TARGET FOLDER}}, um dein Paar als Dateien für Compose, systemd oder Kubernetes zu bekommen. Lies, was der Export ergänzt oder ändert, und warum.
 
-      Wiederhole den Probelauf dann auf deinen eigenen Maschinen: Stoppe jedes Programm einmal, während etwas ausgefallen ist, und zähle die Benachrichtigungen. Sende einen Heartbeat an einen Dienst außerhalb, auf demselben Weg wie deine Benachrichtigungen.
+      Wiederhole den Ausfalltest dann auf deinen eigenen Maschinen: Stoppe jedes Programm einmal, während etwas ausgefallen ist, und zähle die Benachrichtigungen. Sende einen Heartbeat an einen Dienst außerhalb, auf demselben Weg wie deine Benachrichtigungen.
   - en: The webhook received {{count}} notifications about the app in this round. Another alert is in the same group, so each change of the group notifies again. Give the alert about the four programs a name of its own.
     de: Der Webhook hat in dieser Runde {{count}} Benachrichtigungen über die App erhalten. In derselben Gruppe ist noch ein Alarm, also benachrichtigt jede Änderung der Gruppe erneut. Gib dem Alarm über die vier Programme einen eigenen Namen.
   - en: How many “firing” notifications about the app will arrive?
@@ -174,14 +174,14 @@ texts:
   - en: Each alert arrived once, and another alert reported each failure.
     de: Jeder Alarm kam einmal an, und ein weiterer Alarm meldete jeden Ausfall.
   - en: |-
-      The trial restarts both Prometheus servers, and has five rounds. In each one, **app** fails and comes back while something else is missing.
+      The drill restarts both Prometheus servers, and has five rounds. In each one, **app** fails and comes back while something else is missing.
 
       - In four rounds one program is missing. Exactly one notification must arrive.
       - In the last round the network between the machines is cut. The Alertmanagers cannot share their logs then, so two notifications are fine.
 
       {{do play trial}}, and just watch. At normal speed, it takes {{trial}}.
     de: |-
-      Der Probelauf startet beide Prometheus-Server neu und hat fünf Runden. In jeder fällt **app** aus und kommt wieder, während etwas anderes fehlt.
+      Der Ausfalltest startet beide Prometheus-Server neu und hat fünf Runden. In jeder fällt **app** aus und kommt wieder, während etwas anderes fehlt.
 
       - In vier Runden fehlt ein Programm. Genau eine Benachrichtigung muss ankommen.
       - In der letzten Runde ist das Netz zwischen den Maschinen getrennt. Die Alertmanager können ihre Protokolle dann nicht teilen, also sind zwei Benachrichtigungen in Ordnung.

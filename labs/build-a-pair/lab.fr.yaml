@@ -5,8 +5,8 @@ texts:
     fr: Construire une paire à haute disponibilité
   - en: Turn two separate machines into a pair that survives the loss of any one program
     fr: Faire de deux machines séparées une paire qui survit à la perte de n'importe quel programme
-  - en: Prove it with a trial, and say what is still a single point of failure
-    fr: Le prouver par un essai, et dire quel point unique de panne reste
+  - en: Prove it with a drill, and say what is still a single point of failure
+    fr: Le prouver par un test de pannes, et dire quel point unique de panne reste
   - en: 25 minutes
     fr: 25 minutes
   - en: 3 minutes
@@ -99,16 +99,16 @@ texts:
     fr: 'Les deux Alertmanagers ont besoin de `--cluster.peer`. Les deux serveurs Prometheus ont besoin des deux adresses sous `alerting`, et d''`alert_relabel_configs` avec `action: labeldrop`. Il leur faut aussi un job qui collecte les quatre programmes, et une alerte sur son `up`.'
   - en: Test the pair
     fr: Tester la paire
-  - en: Start the trial
-    fr: Lancer l'essai
+  - en: Start the drill
+    fr: Lancer le test de pannes
   - en: network between the machines cut
     fr: réseau entre les machines coupé
   - en: one notification
     fr: une notification
   - en: '{{from}} sent it {{elapsed}} after the failure.'
     fr: '{{from}} l''a envoyée {{elapsed}} après la panne.'
-  - en: You changed the configuration after the linter had found nothing. Repair what it finds now, and start the trial again.
-    fr: Vous avez changé la configuration après que le linter n'avait plus rien trouvé. Réparez ce qu'il trouve maintenant et relancez l'essai.
+  - en: You changed the configuration after the linter had found nothing. Repair what it finds now, and start the drill again.
+    fr: Vous avez changé la configuration après que le linter n'avait plus rien trouvé. Réparez ce qu'il trouve maintenant et relancez le test de pannes.
   - en: The webhook received {{count}} notifications in this round instead of 1. Which Alertmanagers had the alert?
     fr: Le webhook a reçu {{count}} notifications à ce tour au lieu de 1. Quels Alertmanagers avaient l'alerte ?
   - en: “resolved” arrives
@@ -154,13 +154,13 @@ texts:
 
       {{do export TARGET FOLDER}} to get your pair as files for compose, systemd or Kubernetes. Read what the export adds or changes, and why.
 
-      Then repeat the trial on your own machines: stop each program once while something is down, and count the notifications. Send a heartbeat to an outside service, over the same path as your notifications.
+      Then repeat the drill on your own machines: stop each program once while something is down, and count the notifications. Send a heartbeat to an outside service, over the same path as your notifications.
     fr: |-
       Une paire survit à une panne quand chaque alerte atteint les deux Alertmanagers avec les mêmes labels, et que ceux-ci forment un cluster.
 
       {{do export TARGET FOLDER}} pour obtenir votre paire sous forme de fichiers pour Compose, systemd ou Kubernetes. Lisez ce que l'export ajoute ou modifie, et pourquoi.
 
-      Refaites ensuite l'essai sur vos propres machines : arrêtez chaque programme une fois pendant que quelque chose est en panne, et comptez les notifications. Envoyez un signal de vie à un service extérieur, par le même chemin que vos notifications.
+      Refaites ensuite le test de pannes sur vos propres machines : arrêtez chaque programme une fois pendant que quelque chose est en panne, et comptez les notifications. Envoyez un signal de vie à un service extérieur, par le même chemin que vos notifications.
   - en: The webhook received {{count}} notifications about the app in this round. Another alert is in the same group, so each change of the group notifies again. Give the alert about the four programs a name of its own.
     fr: Le webhook a reçu {{count}} notifications sur l'app à ce tour. Une autre alerte est dans le même groupe, donc chaque changement du groupe notifie de nouveau. Donnez un nom propre à l'alerte sur les quatre programmes.
   - en: How many “firing” notifications about the app will arrive?
@@ -174,14 +174,14 @@ texts:
   - en: Each alert arrived once, and another alert reported each failure.
     fr: Chaque alerte est arrivée une fois, et une autre alerte a signalé chaque panne.
   - en: |-
-      The trial restarts both Prometheus servers, and has five rounds. In each one, **app** fails and comes back while something else is missing.
+      The drill restarts both Prometheus servers, and has five rounds. In each one, **app** fails and comes back while something else is missing.
 
       - In four rounds one program is missing. Exactly one notification must arrive.
       - In the last round the network between the machines is cut. The Alertmanagers cannot share their logs then, so two notifications are fine.
 
       {{do play trial}}, and just watch. At normal speed, it takes {{trial}}.
     fr: |-
-      L'essai redémarre les deux serveurs Prometheus et a cinq tours. À chacun, **app** tombe en panne et revient pendant qu'autre chose manque.
+      Le test de pannes redémarre les deux serveurs Prometheus et a cinq tours. À chacun, **app** tombe en panne et revient pendant qu'autre chose manque.
 
       - Dans quatre tours, un programme manque. Une seule notification doit arriver.
       - Dans le dernier tour, le réseau entre les machines est coupé. Les Alertmanagers ne peuvent alors pas partager leurs journaux, deux notifications sont donc acceptables.

@@ -6,7 +6,7 @@ level: advanced
 minutes: 15
 objectives:
   - Turn two separate machines into a pair that survives the loss of any one program
-  - Prove it with a trial, and say what is still a single point of failure
+  - Prove it with a drill, and say what is still a single point of failure
 runtimes: [loopback, simulated]
 seed: 42
 picture: [phone]
@@ -277,7 +277,7 @@ steps:
     only: long
     title: Test the pair
     text: |-
-      The trial restarts both Prometheus servers, and has five rounds. In each one, **app** fails and comes back while something else is missing.
+      The drill restarts both Prometheus servers, and has five rounds. In each one, **app** fails and comes back while something else is missing.
 
       - In four rounds one program is missing. Exactly one notification must arrive.
       - In the last round the network between the machines is cut. The Alertmanagers cannot share their logs then, so two notifications are fine.
@@ -287,7 +287,7 @@ steps:
     kind: do
     production: systemctl stop prometheus-alertmanager; sleep 600; systemctl start prometheus-alertmanager
     rounds:
-      title: Start the trial
+      title: Start the drill
       anchor: {kind: node.stopped, at: app}
       each:
         - name: alertmanager-1
@@ -330,7 +330,7 @@ steps:
         pass: "{{from}} sent it {{elapsed}} after the failure."
         fail:
           - when: {not: {lint: {except: [no-dead-mans-switch, peer-timeout-too-short], in_use: true}}}
-            say: "You changed the configuration after the linter had found nothing. Repair what it finds now, and start the trial again."
+            say: "You changed the configuration after the linter had found nothing. Repair what it finds now, and start the drill again."
           - when: {notification: {receiver: webhook, status: firing, of: "app:8080", alerts: 2}}
             say: "The webhook received {{count}} notifications about the app in this round. Another alert is in the same group, so each change of the group notifies again. Give the alert about the four programs a name of its own."
           - say: "The webhook received {{count}} notifications in this round instead of 1. Which Alertmanagers had the alert?"
@@ -511,5 +511,5 @@ finish:
 
     {{do export TARGET FOLDER}} to get your pair as files for compose, systemd or Kubernetes. Read what the export adds or changes, and why.
 
-    Then repeat the trial on your own machines: stop each program once while something is down, and count the notifications. Send a heartbeat to an outside service, over the same path as your notifications.
+    Then repeat the drill on your own machines: stop each program once while something is down, and count the notifications. Send a heartbeat to an outside service, over the same path as your notifications.
 grading: {pass: 70}

@@ -231,8 +231,8 @@ texts:
     de: Kein Prometheus antwortete. Eine Probe muss fragen, ob das WAL-Replay fertig ist. Eine feste Wartezeit hilft nur, bis das WAL gewachsen ist.
   - en: The upgrade did not end. The probes have to give the WAL replay enough time.
     de: Das Upgrade endete nicht. Die Probes müssen dem WAL-Replay genug Zeit lassen.
-  - en: One Prometheus answered throughout both trials.
-    de: In beiden Probeläufen antwortete durchgehend ein Prometheus.
+  - en: One Prometheus answered throughout both drills.
+    de: In beiden Ausfalltests antwortete durchgehend ein Prometheus.
   - en: After a drain, both replicas can end up on the same node.
     de: Nach einem Drain können beide Replikate auf demselben Knoten landen.
   - en: If both replicas share a node, one drain can cause an outage.

@@ -231,8 +231,8 @@ texts:
     fr: Aucun Prometheus ne répondait. Une sonde doit demander si la relecture du WAL est finie. Un délai fixe ne suffit plus quand le WAL grossit.
   - en: The upgrade did not end. The probes have to give the WAL replay enough time.
     fr: La mise à niveau n'a pas fini. Les sondes doivent laisser assez de temps à la relecture du WAL.
-  - en: One Prometheus answered throughout both trials.
-    fr: Un Prometheus a répondu en permanence pendant les deux essais.
+  - en: One Prometheus answered throughout both drills.
+    fr: Un Prometheus a répondu en permanence pendant les deux tests de pannes.
   - en: After a drain, both replicas can end up on the same node.
     fr: Après un drainage, les deux répliques peuvent finir sur le même nœud.
   - en: If both replicas share a node, one drain can cause an outage.

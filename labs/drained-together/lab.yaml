@@ -392,7 +392,7 @@ steps:
                   not: {newest: {kind: statefulset.status, is: {serving: 0}}}
                   always: {for: 5s}
                   fail: [{say: "No Prometheus answered. The anti-affinity rule has to keep the pods on different nodes."}]
-        pass: One Prometheus answered throughout both trials.
+        pass: One Prometheus answered throughout both drills.
     hints:
       - {after: 60s, say: "The budget has two mistakes. Which pods does it select, and how many of them does it keep?"}
       - {after: 120s, cost: 5, say: "Select `app: prometheus`, and set `minAvailable: 1`."}

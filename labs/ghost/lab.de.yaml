@@ -185,8 +185,8 @@ texts:
     de: Der Webhook hat {{count}} Benachrichtigungen statt einer empfangen.
   - en: Only alertmanager-3 is left
     de: Nur alertmanager-3 ist übrig
-  - en: Each trial ended with one notification.
-    de: Jeder Probelauf endete mit einer Benachrichtigung.
+  - en: Each drill ended with one notification.
+    de: Jeder Ausfalltest endete mit einer Benachrichtigung.
   - en: "Three Alertmanagers take turns: each waits {{turn}} longer than the one before it."
     de: "Drei Alertmanager wechseln sich ab: Jeder wartet {{turn}} länger als der vor ihm."
   - en: If the last Alertmanager waits longer than group_interval, it can report an alert that has ended.

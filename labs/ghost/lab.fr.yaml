@@ -185,8 +185,8 @@ texts:
     fr: Le webhook a reçu {{count}} notifications au lieu d'une.
   - en: Only alertmanager-3 is left
     fr: Il ne reste qu'alertmanager-3
-  - en: Each trial ended with one notification.
-    fr: Chaque essai a donné une seule notification.
+  - en: Each drill ended with one notification.
+    fr: Chaque test de pannes a donné une seule notification.
   - en: "Three Alertmanagers take turns: each waits {{turn}} longer than the one before it."
     fr: "Trois Alertmanagers se relaient : chacun attend {{turn}} de plus que le précédent."
   - en: If the last Alertmanager waits longer than group_interval, it can report an alert that has ended.

@@ -284,7 +284,7 @@ steps:
                   notification: {receiver: webhook, status: firing}
                   count: {min: 1, max: 1, window: [0s, 30s]}
                   fail: [{say: "The webhook received {{count}} notifications instead of one."}]
-        pass: Each trial ended with one notification.
+        pass: Each drill ended with one notification.
     hints:
       - {after: 60s, say: "Compare two times. The group is flushed again after `group_interval`. The last Alertmanager may notify {{last}} after a flush."}
       - {after: 180s, say: "For each Alertmanager, {{do edit NODE}}. Set `group_interval: 15s`, and {{do reload NODE}}."}

@@ -241,8 +241,8 @@ texts:
     de: Dann fiel app aus, und der Speicher erfuhr nichts davon. Jeder Server muss seine Messwerte senden.
   - en: prometheus-2 is killed (only up is read)
     de: prometheus-2 wird abgeschossen (nur up wird gelesen)
-  - en: The store kept receiving `up`, whichever server was killed. The trial reads no rates, so it cannot show a wrong clock.
-    de: Der Speicher bekam weiter `up`, egal welcher Server abgeschossen wurde. Der Probelauf liest keine Raten und kann eine falsche Uhr daher nicht zeigen.
+  - en: The store kept receiving `up`, whichever server was killed. The drill reads no rates, so it cannot show a wrong clock.
+    de: Der Speicher bekam weiter `up`, egal welcher Server abgeschossen wurde. Der Ausfalltest liest keine Raten und kann eine falsche Uhr daher nicht zeigen.
   - en: Even a merged series can have a gap during a rolling restart.
     de: Auch eine vereinte Zeitreihe kann bei einem rollierenden Neustart eine Lücke haben.
   - en: The merge can skip stored samples when it switches to the other replica.

@@ -241,8 +241,8 @@ texts:
     fr: Puis app est tombée en panne, et le stockage ne l'a pas appris. Chaque serveur doit envoyer ses échantillons.
   - en: prometheus-2 is killed (only up is read)
     fr: prometheus-2 est tué (seul up est lu)
-  - en: The store kept receiving `up`, whichever server was killed. The trial reads no rates, so it cannot show a wrong clock.
-    fr: Le stockage a continué à recevoir `up`, quel que soit le serveur tué. L'essai ne lit aucun taux et ne peut donc pas montrer une horloge déréglée.
+  - en: The store kept receiving `up`, whichever server was killed. The drill reads no rates, so it cannot show a wrong clock.
+    fr: Le stockage a continué à recevoir `up`, quel que soit le serveur tué. Le test de pannes ne lit aucun taux et ne peut donc pas montrer une horloge déréglée.
   - en: Even a merged series can have a gap during a rolling restart.
     fr: Même une série fusionnée peut avoir un trou lors de redémarrages successifs.
   - en: The merge can skip stored samples when it switches to the other replica.

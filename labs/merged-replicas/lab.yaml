@@ -416,7 +416,7 @@ steps:
                   prom.query: {at: store, expr: 'min(up{job="app"})', op: "==", value: 0}
                   eventually: {within: 20s}
                   fail: [{say: "Then app failed, and the store did not learn of it. Each server has to send its samples."}]
-        pass: The store kept receiving `up`, whichever server was killed. The trial reads no rates, so it cannot show a wrong clock.
+        pass: The store kept receiving `up`, whichever server was killed. The drill reads no rates, so it cannot show a wrong clock.
     hints:
       - {after: 60s, say: "The store removes samples only within a series. What makes two series of the two servers' samples?"}
       - {after: 120s, say: "{{do edit prometheus-2}}. Give `replica` the value that **prometheus-1** has. Then {{do reload prometheus-2}}."}

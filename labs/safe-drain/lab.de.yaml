@@ -77,7 +77,7 @@ texts:
     de: Stromausfall von worker-b nach einem Upgrade von worker-a
   - en: No Prometheus answered. The anti-affinity rule has to keep the pods on different nodes.
     de: Kein Prometheus antwortete. Die Anti-Affinität muss die Pods auf verschiedenen Knoten halten.
-  - en: One Prometheus answered throughout both trials.
-    de: In beiden Probeläufen antwortete durchgehend ein Prometheus.
+  - en: One Prometheus answered throughout both drills.
+    de: In beiden Ausfalltests antwortete durchgehend ein Prometheus.
   - en: Two things have to be right. Which pods does the budget cover? And when does it count a pod as ready?
     de: Zwei Dinge müssen stimmen. Welche Pods erfasst das Budget? Und wann zählt es einen Pod als bereit?

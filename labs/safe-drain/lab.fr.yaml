@@ -77,7 +77,7 @@ texts:
     fr: Panne de courant de worker-b après une mise à niveau de worker-a
   - en: No Prometheus answered. The anti-affinity rule has to keep the pods on different nodes.
     fr: Aucun Prometheus ne répondait. L'anti-affinité doit garder les pods sur des nœuds différents.
-  - en: One Prometheus answered throughout both trials.
-    fr: Un Prometheus a répondu en permanence pendant les deux essais.
+  - en: One Prometheus answered throughout both drills.
+    fr: Un Prometheus a répondu en permanence pendant les deux tests de pannes.
   - en: Two things have to be right. Which pods does the budget cover? And when does it count a pod as ready?
     fr: Deux choses doivent être justes. Quels pods le budget couvre-t-il ? Et quand compte-t-il un pod comme prêt ?

@@ -144,7 +144,7 @@ steps:
                   not: {newest: {kind: statefulset.status, is: {serving: 0}}}
                   always: {for: 5s}
                   fail: [{say: "No Prometheus answered. The anti-affinity rule has to keep the pods on different nodes."}]
-        pass: One Prometheus answered throughout both trials.
+        pass: One Prometheus answered throughout both drills.
     hints:
       - {after: 2m, say: "Two things have to be right. Which pods does the budget cover? And when does it count a pod as ready?"}
       - {after: 4m, cost: 5, say: "A budget counts the ready pods that its selector takes. When does this probe call a Prometheus ready, and when does it answer queries?"}

@@ -201,8 +201,8 @@ texts:
     de: Der Webhook hat {{count}} Benachrichtigungen statt einer empfangen.
   - en: worker-a loses power
     de: Stromausfall von worker-a
-  - en: Each trial ended with one notification. Its alert was posted to the Alertmanagers, so the only Prometheus was not tried.
-    de: Jeder Probelauf endete mit einer Benachrichtigung. Sein Alarm ging direkt an die Alertmanager, der einzige Prometheus wurde also nicht geprüft.
+  - en: Each drill ended with one notification. Its alert was posted to the Alertmanagers, so the only Prometheus was not tried.
+    de: Jeder Ausfalltest endete mit einer Benachrichtigung. Sein Alarm ging direkt an die Alertmanager, der einzige Prometheus wurde also nicht geprüft.
   - en: A cluster that looks healthy can still send duplicate notifications.
     de: Auch ein gesund wirkender Cluster kann Benachrichtigungen doppelt senden.
   - en: Gossip uses UDP, but a port in a NetworkPolicy defaults to TCP.

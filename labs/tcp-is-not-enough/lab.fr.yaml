@@ -201,8 +201,8 @@ texts:
     fr: Le webhook a reçu {{count}} notifications au lieu d'une.
   - en: worker-a loses power
     fr: Panne de courant de worker-a
-  - en: Each trial ended with one notification. Its alert was posted to the Alertmanagers, so the only Prometheus was not tried.
-    fr: Chaque essai a donné une seule notification. Son alerte a été envoyée directement aux Alertmanagers, donc l'unique Prometheus n'a pas été essayé.
+  - en: Each drill ended with one notification. Its alert was posted to the Alertmanagers, so the only Prometheus was not tried.
+    fr: Chaque test de pannes a donné une seule notification. Son alerte a été envoyée directement aux Alertmanagers, donc l'unique Prometheus n'a pas été essayé.
   - en: A cluster that looks healthy can still send duplicate notifications.
     fr: Un cluster en apparence sain peut quand même envoyer des notifications en double.
   - en: Gossip uses UDP, but a port in a NetworkPolicy defaults to TCP.

@@ -279,7 +279,7 @@ steps:
                   notification: {receiver: webhook, status: firing}
                   count: {min: 1, max: 1, window: [0s, 20s]}
                   fail: [{say: "The webhook received {{count}} notifications instead of one."}]
-        pass: Each trial ended with one notification. Its alert was posted to the Alertmanagers, so the only Prometheus was not tried.
+        pass: Each drill ended with one notification. Its alert was posted to the Alertmanagers, so the only Prometheus was not tried.
     hints:
       - {after: 45s, say: "An entry of `ports` can have a `protocol`, as in the StatefulSet. One entry has one protocol."}
       - after: 90s

@@ -1035,8 +1035,8 @@
         <translation>Die Anleitung hat den Knopf „%1“.</translation>
     </message>
     <message>
-        <source>F6 goes to the next pane. In the picture, the arrow keys select a node and M opens its menu.</source>
-        <translation>F6 geht zum nächsten Bereich. Im Bild wählen die Pfeiltasten einen Knoten, und M öffnet sein Menü.</translation>
+        <source>F6 goes to the next pane. In the topology, the arrow keys select a node and M opens its menu.</source>
+        <translation>F6 geht zum nächsten Bereich. In der Topologie wählen die Pfeiltasten einen Knoten, und M öffnet sein Menü.</translation>
     </message>
     <message>
         <source>The lab is paused. Ctrl+Space continues it.</source>
@@ -2741,8 +2741,8 @@
         <translation>Feuert hier, weil die echten Metriken fehlen.</translation>
     </message>
     <message>
-        <source>Each stand-in for a target has the series whose absence these alerts report, with the value 1: %1.</source>
-        <translation>Jeder Stellvertreter eines Targets hat mit dem Wert 1 die Zeitreihen, deren Fehlen diese Alarme melden: %1.</translation>
+        <source>Each mock of a target has the series whose absence these alerts report, with the value 1: %1.</source>
+        <translation>Jeder Mock eines Targets hat mit dem Wert 1 die Zeitreihen, deren Fehlen diese Alarme melden: %1.</translation>
     </message>
     <message>
         <source>These alerts fire here for lack of the real metrics, so they are silenced: %1. They can still delay other alerts of their group.</source>
@@ -2837,8 +2837,8 @@
         <translation>Das Flag --%1 fällt weg, weil der %2 des Labs es nicht annimmt.</translation>
     </message>
     <message>
-        <source>The variable %1 in the address of a receiver has no value here. It leads to a stand-in.</source>
-        <translation>Die Variable %1 in der Adresse eines Empfängers hat hier keinen Wert. Sie führt zu einem Stellvertreter.</translation>
+        <source>The variable %1 in the address of a receiver has no value here. It leads to a mock.</source>
+        <translation>Die Variable %1 in der Adresse eines Empfängers hat hier keinen Wert. Sie führt zu einem Mock.</translation>
     </message>
     <message>
         <source>This file is a template. Check the file that is made of it.</source>
@@ -2852,12 +2852,12 @@
         </translation>
     </message>
     <message>
-        <source>%1 stands in for %2. It accepts everything, and nothing leaves this machine.</source>
-        <translation>%1 vertritt %2. Er nimmt alles an, und nichts verlässt diesen Rechner.</translation>
+        <source>%1 is a mock of %2. It accepts everything, and nothing leaves this machine.</source>
+        <translation>%1 ist ein Mock für %2. Er nimmt alles an, und nichts verlässt diesen Rechner.</translation>
     </message>
     <message>
-        <source>Stand-ins have no certificates, so nodes connect to them without TLS.</source>
-        <translation>Stellvertreter haben keine Zertifikate, darum verbinden sich Knoten ohne TLS mit ihnen.</translation>
+        <source>Mocks have no certificates, so nodes connect to them without TLS.</source>
+        <translation>Mocks haben keine Zertifikate, darum verbinden sich Knoten ohne TLS mit ihnen.</translation>
     </message>
     <message>
         <source>%1 of the job %2</source>
@@ -2872,8 +2872,8 @@
         <translation>Es ist nicht bekannt, welcher Server „%1“ ist. Hier führt die Adresse zu %2.</translation>
     </message>
     <message>
-        <source>%1 stands in for the load balancer at %2.</source>
-        <translation>%1 vertritt den Load Balancer unter %2.</translation>
+        <source>%1 is a mock of the load balancer at %2.</source>
+        <translation>%1 ist ein Mock für den Load Balancer unter %2.</translation>
     </message>
     <message>
         <source>%1: Prometheus finds Alertmanagers by %2, which finds nobody here. To send alerts, list the Alertmanagers there.</source>
@@ -4143,8 +4143,8 @@
         <translation>%1 · getrennt</translation>
     </message>
     <message>
-        <source>stand-in</source>
-        <translation>Stellvertreter</translation>
+        <source>mock</source>
+        <translation>Mock</translation>
     </message>
     <message>
         <source>no volume</source>
@@ -8392,8 +8392,8 @@
         <translation>Benachrichtigungen über %1 schlagen auf %2 fehl. Hier kommen sie an, weil nicht bekannt ist, welcher Empfänger bei wem fehlschlägt.</translation>
     </message>
     <message>
-        <source>Notifications by %1 fail on your servers, so its stand-in refuses them.</source>
-        <translation>Benachrichtigungen über %1 schlagen auf deinen Servern fehl, darum lehnt der Stellvertreter sie ab.</translation>
+        <source>Notifications by %1 fail on your servers, so its mock refuses them.</source>
+        <translation>Benachrichtigungen über %1 schlagen auf deinen Servern fehl, darum lehnt der Mock sie ab.</translation>
     </message>
     <message>
         <source>%1 of the %2 active silences are created again, with new ids.</source>
@@ -8604,8 +8604,8 @@
         <translation>Kein Alarm meldet diesen Ausfall.</translation>
     </message>
     <message>
-        <source>Failed trials: %1 of %2.</source>
-        <translation>Gescheiterte Läufe: %1 von %2.</translation>
+        <source>Failed drills: %1 of %2.</source>
+        <translation>Gescheiterte Ausfalltests: %1 von %2.</translation>
     </message>
     <message>
         <source>until the last firing flush</source>
@@ -8776,12 +8776,12 @@
         <translation>Nur Prometheus 1 hat -alertmanager.url. Der Ausfalltest braucht Version 2 oder neuer.</translation>
     </message>
     <message>
-        <source>No receiver has an integration, so these files notify nobody. The drill adds a stand-in webhook to: %1.</source>
-        <translation>Kein Empfänger hat eine Integration, also benachrichtigen diese Dateien niemanden. Der Ausfalltest ergänzt einen Stellvertreter-Webhook bei: %1.</translation>
+        <source>No receiver has an integration, so these files notify nobody. The drill adds a mock webhook to: %1.</source>
+        <translation>Kein Empfänger hat eine Integration, also benachrichtigen diese Dateien niemanden. Der Ausfalltest ergänzt einen Mock-Webhook bei: %1.</translation>
     </message>
     <message>
-        <source>No alerting rule was read that the drill can fire. It uses a stand-in alert for each route.</source>
-        <translation>Es wurde keine Alarmregel gelesen, die der Ausfalltest auslösen kann. Er nimmt für jede Route einen Stellvertreter-Alarm.</translation>
+        <source>No alerting rule was read that the drill can fire. It uses a mock alert for each route.</source>
+        <translation>Es wurde keine Alarmregel gelesen, die der Ausfalltest auslösen kann. Er nimmt für jede Route einen Mock-Alarm.</translation>
     </message>
     <message>
         <source>The Secret of Alertmanager was not read. The drill takes only the AlertmanagerConfig resources.</source>
@@ -8792,12 +8792,12 @@
         <translation>Für Prometheus ist keine Konfiguration eingehängt. Der Ausfalltest nimmt die Beispieldatei aus dessen Image.</translation>
     </message>
     <message>
-        <source>The configuration of Alertmanager was not read. The drill sends all alerts to a stand-in, with the default intervals.</source>
-        <translation>Die Konfiguration des Alertmanagers wurde nicht gelesen. Der Ausfalltest sendet alle Alarme mit den Standardintervallen an einen Stellvertreter.</translation>
+        <source>The configuration of Alertmanager was not read. The drill sends all alerts to a mock, with the default intervals.</source>
+        <translation>Die Konfiguration des Alertmanagers wurde nicht gelesen. Der Ausfalltest sendet alle Alarme mit den Standardintervallen an einen Mock.</translation>
     </message>
     <message>
-        <source>The routes are stand-ins.</source>
-        <translation>Die Routen sind Stellvertreter.</translation>
+        <source>The routes are mocks.</source>
+        <translation>Die Routen sind Mocks.</translation>
     </message>
     <message>
         <source>The heartbeat %1 is sent only every %2, so nobody misses it in time.</source>
@@ -8816,8 +8816,8 @@
         <translation>Das remote_write von %1 führt zu ihm selbst zurück. Der Ausfalltest lässt es weg.</translation>
     </message>
     <message>
-        <source>%1 stands in for %2. It answers scrapes, without the real metrics.</source>
-        <translation>%1 vertritt %2. Er beantwortet Scrapes, ohne die echten Metriken.</translation>
+        <source>%1 is a mock of %2. It answers scrapes, without the real metrics.</source>
+        <translation>%1 ist ein Mock für %2. Er beantwortet Scrapes, ohne die echten Metriken.</translation>
     </message>
     <message>
         <source>These templates were not read, and are assumed to exist: %1.</source>
@@ -9103,8 +9103,8 @@
         <translation>Jeder Lauf beginnt am Donnerstag, dem 1. Januar 2026, um 00:00 UTC. Jede Route gilt als aktiv, wenn sie nicht die ganze Woche stumm ist.</translation>
     </message>
     <message>
-        <source>Rules whose metrics no stand-in exports are not evaluated.</source>
-        <translation>Regeln, deren Metriken kein Stellvertreter liefert, werden nicht ausgewertet.</translation>
+        <source>Rules whose metrics no mock exports are not evaluated.</source>
+        <translation>Regeln, deren Metriken kein Mock liefert, werden nicht ausgewertet.</translation>
     </message>
     <message>
         <source>All alerts are lost, such as %1 for the receiver %2.</source>
@@ -9182,8 +9182,8 @@
         <translation>Der Ausfalltest lässt Testalarme feuern, deshalb laufen die Apps weiter.</translation>
     </message>
     <message>
-        <source>This trial passed.</source>
-        <translation>Dieser Probelauf ist bestanden.</translation>
+        <source>This drill passed.</source>
+        <translation>Dieser Ausfalltest ist bestanden.</translation>
     </message>
     <message>
         <source>%1 is running again, so that does not count. Repeat your action, and leave it off.</source>
@@ -9250,16 +9250,16 @@
         <translation>Es gibt eine zweite Ursache. %1</translation>
     </message>
     <message>
-        <source>This trial failed.</source>
-        <translation>Dieser Probelauf ist fehlgeschlagen.</translation>
+        <source>This drill failed.</source>
+        <translation>Dieser Ausfalltest ist fehlgeschlagen.</translation>
     </message>
     <message>
         <source>The copy of your cluster was not ready after %1 minutes.</source>
         <translation>Die Kopie deines Clusters war nach %1 Minuten nicht bereit.</translation>
     </message>
     <message>
-        <source>This trial had no result after %1 minutes.</source>
-        <translation>Dieser Probelauf hatte nach %1 Minuten kein Ergebnis.</translation>
+        <source>This drill had no result after %1 minutes.</source>
+        <translation>Dieser Ausfalltest hatte nach %1 Minuten kein Ergebnis.</translation>
     </message>
     <message>
         <source>until the last flush with nothing due</source>
@@ -9893,8 +9893,8 @@
         <translation>Keine Datei sagt, was für %1 installiert wird. HA Lab nimmt an: %2.</translation>
     </message>
     <message>
-        <source>%1 does not work until these are filled in: %2. HA Lab uses stand-in values.</source>
-        <translation>%1 funktioniert erst, wenn dies ausgefüllt ist: %2. HA Lab nimmt Stellvertreter-Werte.</translation>
+        <source>%1 does not work until these are filled in: %2. HA Lab uses mock values.</source>
+        <translation>%1 funktioniert erst, wenn dies ausgefüllt ist: %2. HA Lab nimmt Mock-Werte.</translation>
     </message>
     <message>
         <source>the files of the Alertmanager at %1</source>
@@ -10375,8 +10375,8 @@
         <translation>Dieser Alertmanager erreicht einen Peer nicht. Das ist harmlos, wenn es den Peer nicht mehr gibt, etwa nach dem Ersetzen eines Pods. Prüfe sonst, dass keine Firewall und keine NetworkPolicy die Adresse sperrt.</translation>
     </message>
     <message>
-        <source>%1 is a stand-in for a real service. Add that service in the Alertmanager&apos;s configuration.</source>
-        <translation>%1 ist ein Stellvertreter für einen echten Dienst. Trage diesen Dienst in die Konfiguration des Alertmanagers ein.</translation>
+        <source>%1 is a mock of a real service. Add that service in the Alertmanager&apos;s configuration.</source>
+        <translation>%1 ist ein Mock für einen echten Dienst. Trage diesen Dienst in die Konfiguration des Alertmanagers ein.</translation>
     </message>
     <message>
         <source>Only an Alertmanager sends notifications to a receiver.</source>
@@ -10885,12 +10885,12 @@
         <translation>Klick auf *Weiter*</translation>
     </message>
     <message>
-        <source>Look at the picture</source>
-        <translation>Schau ins Bild</translation>
+        <source>Look at the topology</source>
+        <translation>Schau auf die Topologie</translation>
     </message>
     <message>
-        <source>Look at the story below the picture</source>
-        <translation>Schau in den Verlauf unter dem Bild</translation>
+        <source>Look at the timeline below the topology</source>
+        <translation>Schau auf die Zeitleiste unter der Topologie</translation>
     </message>
     <message>
         <source>Open the tab *Samples*</source>
@@ -11307,8 +11307,8 @@
         </translation>
     </message>
     <message>
-        <source>The trial had stand-ins, so the real addresses were not tried.</source>
-        <translation>Der Probelauf nutzte Platzhalter, die echten Adressen wurden also nicht erprobt.</translation>
+        <source>The drill used mocks, so the real addresses were not tried.</source>
+        <translation>Der Ausfalltest nutzte Mocks, die echten Adressen wurden also nicht erprobt.</translation>
     </message>
     <message>
         <source>These servers can notify nobody.</source>
@@ -11671,8 +11671,8 @@
         <translation>Ein Pfad beginnt mit einem Schrägstrich, wie /metrics.</translation>
     </message>
     <message>
-        <source>%1 stands in for real addresses. Change them in its settings.</source>
-        <translation>%1 vertritt echte Adressen. Ändere sie in seinen Einstellungen.</translation>
+        <source>%1 is a mock of real addresses. Change them in its settings.</source>
+        <translation>%1 ist ein Mock für echte Adressen. Ändere sie in seinen Einstellungen.</translation>
     </message>
     <message>
         <source>everything else</source>
@@ -13893,8 +13893,8 @@ hochverfügbar</translation>
         <translation>Der Cluster lässt sich wegen %1 nicht beurteilen.</translation>
     </message>
     <message>
-        <source>Stand-ins answered at these addresses, where nothing will answer for real: %1.</source>
-        <translation>An diesen Adressen haben Platzhalter geantwortet, in Wirklichkeit antwortet dort nichts: %1.</translation>
+        <source>Mocks answered at these addresses, where nothing will answer for real: %1.</source>
+        <translation>An diesen Adressen haben Mocks geantwortet, in Wirklichkeit antwortet dort nichts: %1.</translation>
     </message>
     <message>
         <source>The design is judged with the intervals, rules and heartbeat of its export.</source>
@@ -13986,8 +13986,8 @@ hochverfügbar</translation>
         <translation>Klick bei %1 auf *%2*, dann auf *Anlegen*</translation>
     </message>
     <message>
-        <source>You see a simulated copy of your cluster, in the trial “%1”.</source>
-        <translation>Du siehst eine simulierte Kopie deines Clusters, im Versuch „%1“.</translation>
+        <source>You see a simulated copy of your cluster, in the drill “%1”.</source>
+        <translation>Du siehst eine simulierte Kopie deines Clusters, im Ausfalltest „%1“.</translation>
     </message>
     <message>
         <source>%1 has notified %2 of several alerts: %3 firing and %4 resolved.</source>
@@ -14175,8 +14175,8 @@ hochverfügbar</translation>
         <translation>%1 von %2 gelöst</translation>
     </message>
     <message>
-        <source>The lab repeats the outage. A change ends the try.</source>
-        <translation>Das Lab wiederholt den Ausfall. Eine Änderung beendet den Versuch.</translation>
+        <source>The lab repeats the outage. A change ends the drill.</source>
+        <translation>Das Lab wiederholt den Ausfall. Eine Änderung beendet den Ausfalltest.</translation>
     </message>
     <message>
         <source>You named it: **%1**.</source>
@@ -14235,13 +14235,13 @@ hochverfügbar</translation>
         <translation>Mehr als eine Sache stimmt nicht. Das wurde zuletzt geändert:</translation>
     </message>
     <message>
-        <source>A change has ended this try, so it does not count. %1 to test the new state.</source>
+        <source>A change has ended this drill, so it does not count. %1 to test the new state.</source>
         <comment>%1 is an instruction</comment>
-        <translation>Eine Änderung hat diesen Versuch beendet, also zählt er nicht. %1, um den neuen Zustand zu prüfen.</translation>
+        <translation>Eine Änderung hat diesen Ausfalltest beendet, also zählt er nicht. %1, um den neuen Zustand zu prüfen.</translation>
     </message>
     <message>
-        <source>the try begins</source>
-        <translation>der Versuch beginnt</translation>
+        <source>the drill of the incident begins</source>
+        <translation>der Ausfalltest zum Vorfall beginnt</translation>
     </message>
     <message>
         <source>no page</source>
@@ -16034,12 +16034,12 @@ hochverfügbar</translation>
         <translation>hat %1 Benachrichtigungen bekommen</translation>
     </message>
     <message>
-        <source>The picture</source>
-        <translation>Das Bild</translation>
+        <source>The topology</source>
+        <translation>Die Topologie</translation>
     </message>
     <message>
-        <source>The story of this step</source>
-        <translation>Der Verlauf dieses Schritts</translation>
+        <source>The timeline of this step</source>
+        <translation>Die Zeitleiste dieses Schritts</translation>
     </message>
     <message>
         <source>%1 and %2</source>
@@ -17294,20 +17294,20 @@ HA Lab hat keine Schrift, die sie drucken kann. Ein Bericht als Webseite behält
 <context>
     <name>TopologyExportText</name>
     <message>
-        <source>The picture is too large for PNG. Save it as SVG.</source>
+        <source>The image is too large for PNG. Save it as SVG.</source>
         <translation>Das Bild ist zu groß für PNG. Speichere es als SVG.</translation>
     </message>
     <message>
-        <source>There is no picture yet.</source>
-        <translation>Es gibt noch kein Bild.</translation>
+        <source>There is no topology yet.</source>
+        <translation>Es gibt noch keine Topologie.</translation>
     </message>
     <message>
         <source>The name must end with .svg or .png.</source>
         <translation>Der Name muss auf .svg oder .png enden.</translation>
     </message>
     <message>
-        <source>Save the picture</source>
-        <translation>Bild speichern</translation>
+        <source>Save the topology as an image</source>
+        <translation>Topologie als Bild speichern</translation>
     </message>
 </context>
 <context>
@@ -17460,8 +17460,8 @@ HA Lab hat keine Schrift, die sie drucken kann. Ein Bericht als Webseite behält
         <translation>&lt;p&gt;&lt;b&gt;HA Lab %1&lt;/b&gt;&lt;/p&gt;&lt;p&gt;Lerne, wie Prometheus und Alertmanager verfügbar bleiben, indem du sie stoppst.&lt;/p&gt;&lt;p&gt;Die Server eines Labs sind eigene Implementierungen von HA Lab. Sie verwenden die echten Protokolle.&lt;/p&gt;&lt;p&gt;HA Lab ist freie Software unter der GNU GPL, Version 3 oder später. Es gibt keine Gewährleistung.&lt;/p&gt;</translation>
     </message>
     <message>
-        <source>&lt;table cellspacing=6&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Tab, Shift+Tab&lt;/b&gt;&lt;/td&gt;&lt;td&gt;next or previous control&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;F1, Shift+F1&lt;/b&gt;&lt;/td&gt;&lt;td&gt;say where you are; show this list&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;F6, Shift+F6&lt;/b&gt;&lt;/td&gt;&lt;td&gt;next or previous pane&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;F7&lt;/b&gt;&lt;/td&gt;&lt;td&gt;in an exercise: show or hide the details&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Arrows&lt;/b&gt;&lt;/td&gt;&lt;td&gt;in the picture: select a node; in tabs: change the page&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;M&lt;/b&gt; or the menu key&lt;/td&gt;&lt;td&gt;actions for the node: stop, kill, pause, start&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;L, G&lt;/b&gt;&lt;/td&gt;&lt;td&gt;in the picture: select the node&apos;s next link; the next machine or zone&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;+ − 0&lt;/b&gt;&lt;/td&gt;&lt;td&gt;in the picture: zoom in, zoom out, fit&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Delete&lt;/b&gt;&lt;/td&gt;&lt;td&gt;stop the node; in your own cluster: remove the node or link&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Esc&lt;/b&gt;&lt;/td&gt;&lt;td&gt;in the picture: deselect the node&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+L&lt;/b&gt;&lt;/td&gt;&lt;td&gt;picture or table&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+1 to 4&lt;/b&gt;&lt;/td&gt;&lt;td&gt;picture, node, sequence, events&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Shift+E&lt;/b&gt;&lt;/td&gt;&lt;td&gt;query a Prometheus&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl and + − 0&lt;/b&gt;&lt;/td&gt;&lt;td&gt;larger, smaller, normal text&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;F9&lt;/b&gt; or Ctrl+E&lt;/td&gt;&lt;td&gt;solve this step&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Space&lt;/b&gt;&lt;/td&gt;&lt;td&gt;pause or continue&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Alt+End&lt;/b&gt;&lt;/td&gt;&lt;td&gt;return from the past to live&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+G&lt;/b&gt;&lt;/td&gt;&lt;td&gt;in the past of a simulated lab: continue from here&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+.&lt;/b&gt;&lt;/td&gt;&lt;td&gt;run to the next event and pause there&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Shift+N, D, K&lt;/b&gt;&lt;/td&gt;&lt;td&gt;run until a notification is sent, an Alertmanager decides, or a check passes or fails&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Shift+A&lt;/b&gt;&lt;/td&gt;&lt;td&gt;replay the last packet slowly&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+R&lt;/b&gt;&lt;/td&gt;&lt;td&gt;start over&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+F&lt;/b&gt;&lt;/td&gt;&lt;td&gt;search the exercises; in a lab: filter the events&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Alt+Left, Alt+Right&lt;/b&gt;&lt;/td&gt;&lt;td&gt;go back; open the next exercise&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+N, Ctrl+O&lt;/b&gt;&lt;/td&gt;&lt;td&gt;your own cluster: build one; open its files&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Insert, F8, Ctrl+Shift+F&lt;/b&gt;&lt;/td&gt;&lt;td&gt;in your own cluster: add a node, go to the next finding, fire an alert&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;C, F2, Ctrl+C, Ctrl+V, Ctrl+Z&lt;/b&gt;&lt;/td&gt;&lt;td&gt;in your own cluster: add a link, rename, copy, paste a replica, undo&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;X, Ctrl+A&lt;/b&gt;&lt;/td&gt;&lt;td&gt;in your own cluster: select another card, select all cards&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+S&lt;/b&gt;&lt;/td&gt;&lt;td&gt;save your own cluster as a lab folder&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;F5&lt;/b&gt;&lt;/td&gt;&lt;td&gt;present the lab on a projector; Space or a clicker continues, N shows the notes&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+T&lt;/b&gt;&lt;/td&gt;&lt;td&gt;light or dark&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+D&lt;/b&gt;&lt;/td&gt;&lt;td&gt;drill the cluster: try each failure&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Shift+S&lt;/b&gt;&lt;/td&gt;&lt;td&gt;export the lab for real servers&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Alt+S, Ctrl+Alt+O&lt;/b&gt;&lt;/td&gt;&lt;td&gt;save a recording of the run; open a recording&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Alt+R&lt;/b&gt;&lt;/td&gt;&lt;td&gt;save a report of the run&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Shift+O&lt;/b&gt;&lt;/td&gt;&lt;td&gt;open a folder with configuration files or a lab&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Shift+W&lt;/b&gt;&lt;/td&gt;&lt;td&gt;explain why notifications were sent or not&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Shift+L&lt;/b&gt;&lt;/td&gt;&lt;td&gt;explain notifications from the logs of your own Alertmanagers&lt;/td&gt;&lt;/tr&gt;&lt;/table&gt;</source>
-        <translation>&lt;table cellspacing=6&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Tab, Umschalt+Tab&lt;/b&gt;&lt;/td&gt;&lt;td&gt;nächstes oder voriges Element&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;F1, Umschalt+F1&lt;/b&gt;&lt;/td&gt;&lt;td&gt;sagen, wo du bist; diese Liste zeigen&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;F6, Umschalt+F6&lt;/b&gt;&lt;/td&gt;&lt;td&gt;nächster oder voriger Bereich&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;F7&lt;/b&gt;&lt;/td&gt;&lt;td&gt;in einer Übung: Details ein- oder ausblenden&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Pfeile&lt;/b&gt;&lt;/td&gt;&lt;td&gt;im Bild: Knoten wählen; in Reitern: Seite wechseln&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;M&lt;/b&gt; oder die Menütaste&lt;/td&gt;&lt;td&gt;Aktionen für den Knoten: stoppen, abschießen, anhalten, starten&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;L, G&lt;/b&gt;&lt;/td&gt;&lt;td&gt;im Bild: die nächste Verbindung des Knotens wählen; die nächste Maschine oder Zone&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;+ − 0&lt;/b&gt;&lt;/td&gt;&lt;td&gt;im Bild: vergrößern, verkleinern, einpassen&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Entf&lt;/b&gt;&lt;/td&gt;&lt;td&gt;den Knoten stoppen; im eigenen Cluster: Knoten oder Verbindung entfernen&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Esc&lt;/b&gt;&lt;/td&gt;&lt;td&gt;im Bild: die Auswahl des Knotens aufheben&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Strg+L&lt;/b&gt;&lt;/td&gt;&lt;td&gt;Bild oder Tabelle&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Strg+1 bis 4&lt;/b&gt;&lt;/td&gt;&lt;td&gt;Bild, Knoten, Ablauf, Ereignisse&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Strg+Umschalt+E&lt;/b&gt;&lt;/td&gt;&lt;td&gt;einen Prometheus abfragen&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Strg und + − 0&lt;/b&gt;&lt;/td&gt;&lt;td&gt;größerer, kleinerer, normaler Text&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;F9&lt;/b&gt; oder Strg+E&lt;/td&gt;&lt;td&gt;diesen Schritt lösen&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Strg+Leertaste&lt;/b&gt;&lt;/td&gt;&lt;td&gt;anhalten oder fortsetzen&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Alt+Ende&lt;/b&gt;&lt;/td&gt;&lt;td&gt;aus der Vergangenheit zurück zu live&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Strg+G&lt;/b&gt;&lt;/td&gt;&lt;td&gt;in der Vergangenheit eines simulierten Labs: von hier weitermachen&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Strg+.&lt;/b&gt;&lt;/td&gt;&lt;td&gt;bis zum nächsten Ereignis laufen und dort anhalten&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Strg+Umschalt+N, D, K&lt;/b&gt;&lt;/td&gt;&lt;td&gt;laufen, bis eine Benachrichtigung gesendet wird, ein Alertmanager entscheidet oder eine Prüfung feststeht&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Strg+Umschalt+A&lt;/b&gt;&lt;/td&gt;&lt;td&gt;das letzte Paket noch einmal langsam zeigen&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Strg+R&lt;/b&gt;&lt;/td&gt;&lt;td&gt;von vorn beginnen&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Strg+F&lt;/b&gt;&lt;/td&gt;&lt;td&gt;die Übungen durchsuchen; in einem Lab: die Ereignisse filtern&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Alt+Links, Alt+Rechts&lt;/b&gt;&lt;/td&gt;&lt;td&gt;zurück; die nächste Übung öffnen&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Strg+N, Strg+O&lt;/b&gt;&lt;/td&gt;&lt;td&gt;eigener Cluster: einen bauen; seine Dateien öffnen&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Einfg, F8, Strg+Umschalt+F&lt;/b&gt;&lt;/td&gt;&lt;td&gt;im eigenen Cluster: Knoten hinzufügen, zum nächsten Befund, Alarm auslösen&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;C, F2, Strg+C, Strg+V, Strg+Z&lt;/b&gt;&lt;/td&gt;&lt;td&gt;im eigenen Cluster: Verbindung hinzufügen, umbenennen, kopieren, Replikat einfügen, rückgängig&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;X, Strg+A&lt;/b&gt;&lt;/td&gt;&lt;td&gt;im eigenen Cluster: eine weitere Karte auswählen, alle Karten auswählen&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Strg+S&lt;/b&gt;&lt;/td&gt;&lt;td&gt;den eigenen Cluster als Lab-Ordner speichern&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;F5&lt;/b&gt;&lt;/td&gt;&lt;td&gt;das Lab auf einem Projektor zeigen; Leertaste oder Presenter macht weiter, N zeigt die Notizen&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Strg+T&lt;/b&gt;&lt;/td&gt;&lt;td&gt;hell oder dunkel&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Strg+D&lt;/b&gt;&lt;/td&gt;&lt;td&gt;Ausfalltest des Clusters: jeden Ausfall durchspielen&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Strg+Umschalt+S&lt;/b&gt;&lt;/td&gt;&lt;td&gt;das Lab für echte Server exportieren&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Strg+Alt+S, Strg+Alt+O&lt;/b&gt;&lt;/td&gt;&lt;td&gt;eine Aufzeichnung des Laufs speichern; eine Aufzeichnung öffnen&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Strg+Alt+R&lt;/b&gt;&lt;/td&gt;&lt;td&gt;einen Bericht über den Lauf speichern&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Strg+Umschalt+O&lt;/b&gt;&lt;/td&gt;&lt;td&gt;einen Ordner mit Konfigurationsdateien oder einem Lab öffnen&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Strg+Umschalt+W&lt;/b&gt;&lt;/td&gt;&lt;td&gt;erklären, warum Benachrichtigungen kamen oder ausblieben&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Strg+Umschalt+L&lt;/b&gt;&lt;/td&gt;&lt;td&gt;Benachrichtigungen aus den Logs deiner eigenen Alertmanager erklären&lt;/td&gt;&lt;/tr&gt;&lt;/table&gt;</translation>
+        <source>&lt;table cellspacing=6&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Tab, Shift+Tab&lt;/b&gt;&lt;/td&gt;&lt;td&gt;next or previous control&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;F1, Shift+F1&lt;/b&gt;&lt;/td&gt;&lt;td&gt;say where you are; show this list&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;F6, Shift+F6&lt;/b&gt;&lt;/td&gt;&lt;td&gt;next or previous pane&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;F7&lt;/b&gt;&lt;/td&gt;&lt;td&gt;in an exercise: show or hide the details&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Arrows&lt;/b&gt;&lt;/td&gt;&lt;td&gt;in the topology: select a node; in tabs: change the page&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;M&lt;/b&gt; or the menu key&lt;/td&gt;&lt;td&gt;actions for the node: stop, kill, pause, start&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;L, G&lt;/b&gt;&lt;/td&gt;&lt;td&gt;in the topology: select the node&apos;s next link; the next machine or zone&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;+ − 0&lt;/b&gt;&lt;/td&gt;&lt;td&gt;in the topology: zoom in, zoom out, fit&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Delete&lt;/b&gt;&lt;/td&gt;&lt;td&gt;stop the node; in your own cluster: remove the node or link&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Esc&lt;/b&gt;&lt;/td&gt;&lt;td&gt;in the topology: deselect the node&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+L&lt;/b&gt;&lt;/td&gt;&lt;td&gt;diagram or table&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+1 to 4&lt;/b&gt;&lt;/td&gt;&lt;td&gt;topology, node, sequence, events&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Shift+E&lt;/b&gt;&lt;/td&gt;&lt;td&gt;query a Prometheus&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl and + − 0&lt;/b&gt;&lt;/td&gt;&lt;td&gt;larger, smaller, normal text&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;F9&lt;/b&gt; or Ctrl+E&lt;/td&gt;&lt;td&gt;solve this step&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Space&lt;/b&gt;&lt;/td&gt;&lt;td&gt;pause or continue&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Alt+End&lt;/b&gt;&lt;/td&gt;&lt;td&gt;return from the past to live&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+G&lt;/b&gt;&lt;/td&gt;&lt;td&gt;in the past of a simulated lab: continue from here&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+.&lt;/b&gt;&lt;/td&gt;&lt;td&gt;run to the next event and pause there&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Shift+N, D, K&lt;/b&gt;&lt;/td&gt;&lt;td&gt;run until a notification is sent, an Alertmanager decides, or a check passes or fails&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Shift+A&lt;/b&gt;&lt;/td&gt;&lt;td&gt;replay the last packet slowly&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+R&lt;/b&gt;&lt;/td&gt;&lt;td&gt;start over&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+F&lt;/b&gt;&lt;/td&gt;&lt;td&gt;search the exercises; in a lab: filter the events&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Alt+Left, Alt+Right&lt;/b&gt;&lt;/td&gt;&lt;td&gt;go back; open the next exercise&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+N, Ctrl+O&lt;/b&gt;&lt;/td&gt;&lt;td&gt;your own cluster: build one; open its files&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Insert, F8, Ctrl+Shift+F&lt;/b&gt;&lt;/td&gt;&lt;td&gt;in your own cluster: add a node, go to the next finding, fire an alert&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;C, F2, Ctrl+C, Ctrl+V, Ctrl+Z&lt;/b&gt;&lt;/td&gt;&lt;td&gt;in your own cluster: add a link, rename, copy, paste a replica, undo&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;X, Ctrl+A&lt;/b&gt;&lt;/td&gt;&lt;td&gt;in your own cluster: select another card, select all cards&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+S&lt;/b&gt;&lt;/td&gt;&lt;td&gt;save your own cluster as a lab folder&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;F5&lt;/b&gt;&lt;/td&gt;&lt;td&gt;present the lab on a projector; Space or a clicker continues, N shows the notes&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+T&lt;/b&gt;&lt;/td&gt;&lt;td&gt;light or dark&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+D&lt;/b&gt;&lt;/td&gt;&lt;td&gt;drill the cluster: try each failure&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Shift+S&lt;/b&gt;&lt;/td&gt;&lt;td&gt;export the lab for real servers&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Alt+S, Ctrl+Alt+O&lt;/b&gt;&lt;/td&gt;&lt;td&gt;save a recording of the run; open a recording&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Alt+R&lt;/b&gt;&lt;/td&gt;&lt;td&gt;save a report of the run&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Shift+O&lt;/b&gt;&lt;/td&gt;&lt;td&gt;open a folder with configuration files or a lab&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Shift+W&lt;/b&gt;&lt;/td&gt;&lt;td&gt;explain why notifications were sent or not&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Shift+L&lt;/b&gt;&lt;/td&gt;&lt;td&gt;explain notifications from the logs of your own Alertmanagers&lt;/td&gt;&lt;/tr&gt;&lt;/table&gt;</source>
+        <translation>&lt;table cellspacing=6&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Tab, Umschalt+Tab&lt;/b&gt;&lt;/td&gt;&lt;td&gt;nächstes oder voriges Element&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;F1, Umschalt+F1&lt;/b&gt;&lt;/td&gt;&lt;td&gt;sagen, wo du bist; diese Liste zeigen&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;F6, Umschalt+F6&lt;/b&gt;&lt;/td&gt;&lt;td&gt;nächster oder voriger Bereich&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;F7&lt;/b&gt;&lt;/td&gt;&lt;td&gt;in einer Übung: Details ein- oder ausblenden&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Pfeile&lt;/b&gt;&lt;/td&gt;&lt;td&gt;in der Topologie: Knoten wählen; in Reitern: Seite wechseln&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;M&lt;/b&gt; oder die Menütaste&lt;/td&gt;&lt;td&gt;Aktionen für den Knoten: stoppen, abschießen, anhalten, starten&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;L, G&lt;/b&gt;&lt;/td&gt;&lt;td&gt;in der Topologie: die nächste Verbindung des Knotens wählen; die nächste Maschine oder Zone&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;+ − 0&lt;/b&gt;&lt;/td&gt;&lt;td&gt;in der Topologie: vergrößern, verkleinern, einpassen&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Entf&lt;/b&gt;&lt;/td&gt;&lt;td&gt;den Knoten stoppen; im eigenen Cluster: Knoten oder Verbindung entfernen&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Esc&lt;/b&gt;&lt;/td&gt;&lt;td&gt;in der Topologie: die Auswahl des Knotens aufheben&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Strg+L&lt;/b&gt;&lt;/td&gt;&lt;td&gt;Schaubild oder Tabelle&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Strg+1 bis 4&lt;/b&gt;&lt;/td&gt;&lt;td&gt;Topologie, Knoten, Ablauf, Ereignisse&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Strg+Umschalt+E&lt;/b&gt;&lt;/td&gt;&lt;td&gt;einen Prometheus abfragen&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Strg und + − 0&lt;/b&gt;&lt;/td&gt;&lt;td&gt;größerer, kleinerer, normaler Text&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;F9&lt;/b&gt; oder Strg+E&lt;/td&gt;&lt;td&gt;diesen Schritt lösen&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Strg+Leertaste&lt;/b&gt;&lt;/td&gt;&lt;td&gt;anhalten oder fortsetzen&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Alt+Ende&lt;/b&gt;&lt;/td&gt;&lt;td&gt;aus der Vergangenheit zurück zu live&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Strg+G&lt;/b&gt;&lt;/td&gt;&lt;td&gt;in der Vergangenheit eines simulierten Labs: von hier weitermachen&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Strg+.&lt;/b&gt;&lt;/td&gt;&lt;td&gt;bis zum nächsten Ereignis laufen und dort anhalten&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Strg+Umschalt+N, D, K&lt;/b&gt;&lt;/td&gt;&lt;td&gt;laufen, bis eine Benachrichtigung gesendet wird, ein Alertmanager entscheidet oder eine Prüfung feststeht&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Strg+Umschalt+A&lt;/b&gt;&lt;/td&gt;&lt;td&gt;das letzte Paket noch einmal langsam zeigen&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Strg+R&lt;/b&gt;&lt;/td&gt;&lt;td&gt;von vorn beginnen&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Strg+F&lt;/b&gt;&lt;/td&gt;&lt;td&gt;die Übungen durchsuchen; in einem Lab: die Ereignisse filtern&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Alt+Links, Alt+Rechts&lt;/b&gt;&lt;/td&gt;&lt;td&gt;zurück; die nächste Übung öffnen&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Strg+N, Strg+O&lt;/b&gt;&lt;/td&gt;&lt;td&gt;eigener Cluster: einen bauen; seine Dateien öffnen&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Einfg, F8, Strg+Umschalt+F&lt;/b&gt;&lt;/td&gt;&lt;td&gt;im eigenen Cluster: Knoten hinzufügen, zum nächsten Befund, Alarm auslösen&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;C, F2, Strg+C, Strg+V, Strg+Z&lt;/b&gt;&lt;/td&gt;&lt;td&gt;im eigenen Cluster: Verbindung hinzufügen, umbenennen, kopieren, Replikat einfügen, rückgängig&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;X, Strg+A&lt;/b&gt;&lt;/td&gt;&lt;td&gt;im eigenen Cluster: eine weitere Karte auswählen, alle Karten auswählen&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Strg+S&lt;/b&gt;&lt;/td&gt;&lt;td&gt;den eigenen Cluster als Lab-Ordner speichern&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;F5&lt;/b&gt;&lt;/td&gt;&lt;td&gt;das Lab auf einem Projektor zeigen; Leertaste oder Presenter macht weiter, N zeigt die Notizen&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Strg+T&lt;/b&gt;&lt;/td&gt;&lt;td&gt;hell oder dunkel&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Strg+D&lt;/b&gt;&lt;/td&gt;&lt;td&gt;Ausfalltest des Clusters: jeden Ausfall durchspielen&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Strg+Umschalt+S&lt;/b&gt;&lt;/td&gt;&lt;td&gt;das Lab für echte Server exportieren&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Strg+Alt+S, Strg+Alt+O&lt;/b&gt;&lt;/td&gt;&lt;td&gt;eine Aufzeichnung des Laufs speichern; eine Aufzeichnung öffnen&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Strg+Alt+R&lt;/b&gt;&lt;/td&gt;&lt;td&gt;einen Bericht über den Lauf speichern&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Strg+Umschalt+O&lt;/b&gt;&lt;/td&gt;&lt;td&gt;einen Ordner mit Konfigurationsdateien oder einem Lab öffnen&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Strg+Umschalt+W&lt;/b&gt;&lt;/td&gt;&lt;td&gt;erklären, warum Benachrichtigungen kamen oder ausblieben&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Strg+Umschalt+L&lt;/b&gt;&lt;/td&gt;&lt;td&gt;Benachrichtigungen aus den Logs deiner eigenen Alertmanager erklären&lt;/td&gt;&lt;/tr&gt;&lt;/table&gt;</translation>
     </message>
 </context>
 <context>
@@ -17708,8 +17708,8 @@ HA Lab hat keine Schrift, die sie drucken kann. Ein Bericht als Webseite behält
         <translation>%1 (Doppelklick auf die Reiter)</translation>
     </message>
     <message>
-        <source>Pages below the picture</source>
-        <translation>Seiten unter dem Bild</translation>
+        <source>Pages below the topology</source>
+        <translation>Seiten unter der Topologie</translation>
     </message>
     <message>
         <source>Use the whole height</source>
@@ -18419,12 +18419,12 @@ Klick blendet diese Zeitreihe aus. Strg+Klick zeigt nur diese.</translation>
         <translation>Ratschläge</translation>
     </message>
     <message>
-        <source>The picture runs with short intervals. The verdict and the export do not use them.</source>
-        <translation>Das Bild läuft mit kurzen Intervallen. Das Urteil und der Export verwenden sie nicht.</translation>
+        <source>The lab runs with short intervals. The verdict and the export do not use them.</source>
+        <translation>Das Lab läuft mit kurzen Intervallen. Das Urteil und der Export verwenden sie nicht.</translation>
     </message>
     <message>
-        <source>The picture runs with the intervals of its files, so an alert can take minutes.</source>
-        <translation>Das Bild läuft mit den Intervallen seiner Dateien, daher kann ein Alarm Minuten brauchen.</translation>
+        <source>The lab runs with the intervals of its files, so an alert can take minutes.</source>
+        <translation>Das Lab läuft mit den Intervallen seiner Dateien, daher kann ein Alarm Minuten brauchen.</translation>
     </message>
     <message>
         <source>There is no further advice.</source>
@@ -19990,8 +19990,8 @@ Ziehen Sie dann vom Punkt eines Prometheus zu einem Alertmanager.</translation>
 <context>
     <name>halab::app::ExportTrial</name>
     <message>
-        <source>Progress of the trial</source>
-        <translation>Fortschritt des Probelaufs</translation>
+        <source>Progress of the drill</source>
+        <translation>Fortschritt des Ausfalltests</translation>
     </message>
     <message>
         <source>Simulating failures: %1 of %2 runs</source>
@@ -21078,8 +21078,8 @@ Ziehen Sie dann vom Punkt eines Prometheus zu einem Alertmanager.</translation>
         <translation>Der Ausfall beginnt gleich</translation>
     </message>
     <message>
-        <source>The pager during your try</source>
-        <translation>Der Pager während deines Versuchs</translation>
+        <source>The pager during your drill</source>
+        <translation>Der Pager während deines Ausfalltests</translation>
     </message>
     <message>
         <source>Outage: %1 s</source>
@@ -21132,8 +21132,8 @@ Ziehen Sie dann vom Punkt eines Prometheus zu einem Alertmanager.</translation>
         <translation>Dieser Alertmanager gehört nicht zum Lab. Er ist per Gossip beigetreten und teilt Silences und das Benachrichtigungsprotokoll mit seinen Peers. Stoppe ihn dort, wo du ihn gestartet hast.</translation>
     </message>
     <message>
-        <source>Click a node in the picture to inspect it.</source>
-        <translation>Klick im Bild auf einen Knoten, um ihn zu untersuchen.</translation>
+        <source>Click a node in the topology to inspect it.</source>
+        <translation>Klick in der Topologie auf einen Knoten, um ihn zu untersuchen.</translation>
     </message>
     <message>
         <source>Click a node to inspect it.</source>
@@ -21271,8 +21271,8 @@ Ziehen Sie dann vom Punkt eines Prometheus zu einem Alertmanager.</translation>
         <translation>Jeder Lauf startet den Cluster neu, mit seinen jetzigen Dateien und Flags. Die Störungen, Alarme und Silences, die du im Fenster erzeugt hast, fehlen dabei.</translation>
     </message>
     <message>
-        <source>The trial is being recorded. It opens in a few seconds.</source>
-        <translation>Der Lauf wird aufgezeichnet. Er öffnet sich in wenigen Sekunden.</translation>
+        <source>The drill is being recorded. It opens in a few seconds.</source>
+        <translation>Der Ausfalltest wird aufgezeichnet. Er öffnet sich in wenigen Sekunden.</translation>
     </message>
 </context>
 <context>
@@ -21359,12 +21359,12 @@ Die Uhr der Knoten zeigt %1, </translation>
         <translation>Details</translation>
     </message>
     <message>
-        <source>Show or hide the time line, events, sequence, other runs and figures (F7)</source>
-        <translation>Zeitleiste, Ereignisse, Ablauf, andere Läufe und Zahlen ein- oder ausblenden (F7)</translation>
+        <source>Show or hide the time bar, events, sequence, other runs and figures (F7)</source>
+        <translation>Zeitachse, Ereignisse, Ablauf, andere Läufe und Zahlen ein- oder ausblenden (F7)</translation>
     </message>
     <message>
-        <source>Picture or table</source>
-        <translation>Bild oder Tabelle</translation>
+        <source>Diagram or table</source>
+        <translation>Schaubild oder Tabelle</translation>
     </message>
     <message>
         <source>Time since the lab started. A simulated lab has its own clock.</source>
@@ -21654,8 +21654,8 @@ Die Zeiten wählst du auf der Seite „Alle Übungen“.</translation>
         <translation>Aus einem Link</translation>
     </message>
     <message>
-        <source>Story</source>
-        <translation>Verlauf</translation>
+        <source>Timeline</source>
+        <translation>Zeitleiste</translation>
     </message>
     <message>
         <source>The cluster returns to its saved state. You lose the changes that you have made since.</source>
@@ -21673,8 +21673,8 @@ Die Zeiten wählst du auf der Seite „Alle Übungen“.</translation>
         <translation>Anleitung</translation>
     </message>
     <message>
-        <source>Picture</source>
-        <translation>Bild</translation>
+        <source>Topology</source>
+        <translation>Topologie</translation>
     </message>
 </context>
 <context>
@@ -21704,12 +21704,12 @@ Die Zeiten wählst du auf der Seite „Alle Übungen“.</translation>
         <translation>Nichts verlässt diesen Rechner</translation>
     </message>
     <message>
-        <source>%1 is a stand-in, so nothing leaves this machine</source>
-        <translation>%1 ist ein Stellvertreter, darum verlässt nichts diesen Rechner</translation>
+        <source>%1 is a mock, so nothing leaves this machine</source>
+        <translation>%1 ist ein Mock, darum verlässt nichts diesen Rechner</translation>
     </message>
     <message>
-        <source>%1 are stand-ins, so nothing leaves this machine</source>
-        <translation>%1 sind Stellvertreter, darum verlässt nichts diesen Rechner</translation>
+        <source>%1 are mocks, so nothing leaves this machine</source>
+        <translation>%1 sind Mocks, darum verlässt nichts diesen Rechner</translation>
     </message>
     <message>
         <source>gossip %1 packets/s</source>
@@ -22165,8 +22165,8 @@ Firing: Alarme, die in Prometheus gerade firing sind.</translation>
         <translation>Alarm a&amp;uslösen…</translation>
     </message>
     <message>
-        <source>&amp;Picture</source>
-        <translation>&amp;Bild</translation>
+        <source>&amp;Topology</source>
+        <translation>&amp;Topologie</translation>
     </message>
     <message>
         <source>&amp;Sequence</source>
@@ -22177,8 +22177,8 @@ Firing: Alarme, die in Prometheus gerade firing sind.</translation>
         <translation>&amp;Ereignisse</translation>
     </message>
     <message>
-        <source>Picture or &amp;table</source>
-        <translation>Bild oder &amp;Tabelle</translation>
+        <source>Diagram or ta&amp;ble</source>
+        <translation>Schaubild oder Ta&amp;belle</translation>
     </message>
     <message>
         <source>&amp;Find</source>
@@ -22285,8 +22285,8 @@ Firing: Alarme, die in Prometheus gerade firing sind.</translation>
         <translation>Mein Ze&amp;rtifikat speichern…</translation>
     </message>
     <message>
-        <source>Save the &amp;picture…</source>
-        <translation>Bil&amp;d speichern…</translation>
+        <source>Save the to&amp;pology as an image…</source>
+        <translation>Topologie als Bil&amp;d speichern…</translation>
     </message>
     <message>
         <source>Open an exercise, a cluster or a recording first.</source>
@@ -22679,8 +22679,8 @@ Firing: Alarme, die in Prometheus gerade firing sind.</translation>
         <translation>Knoten hinzufügen: %1</translation>
     </message>
     <message>
-        <source>Click it, or drag it into the picture</source>
-        <translation>Klick darauf, oder zieh ihn ins Bild</translation>
+        <source>Click it, or drag it into the topology</source>
+        <translation>Klick darauf, oder zieh ihn in die Topologie</translation>
     </message>
 </context>
 <context>
@@ -22794,8 +22794,8 @@ Firing: Alarme, die in Prometheus gerade firing sind.</translation>
         <translation>Zeit seit Beginn der Stunde und ihre geplante Dauer</translation>
     </message>
     <message>
-        <source>Show the picture, or two nodes or configurations side by side (S)</source>
-        <translation>Das Bild zeigen, oder zwei Knoten oder Konfigurationen nebeneinander (S)</translation>
+        <source>Show the topology, or two nodes or configurations side by side (S)</source>
+        <translation>Die Topologie zeigen, oder zwei Knoten oder Konfigurationen nebeneinander (S)</translation>
     </message>
     <message>
         <source>Replay</source>
@@ -22911,8 +22911,8 @@ Firing: Alarme, die in Prometheus gerade firing sind.</translation>
         <translation>HA Lab ändert deine Dateien nur, wenn du es verlangst.</translation>
     </message>
     <message>
-        <source>No notification leaves this machine. Stand-ins replace Slack, mail and pagers.</source>
-        <translation>Keine Benachrichtigung verlässt diesen Rechner. Stellvertreter ersetzen Slack, Mail und Pager.</translation>
+        <source>No notification leaves this machine. Mocks replace Slack, mail and pagers.</source>
+        <translation>Keine Benachrichtigung verlässt diesen Rechner. Mocks ersetzen Slack, Mail und Pager.</translation>
     </message>
     <message>
         <source>HA Lab lists mistakes that prevent high availability, with file and line.</source>
@@ -23124,8 +23124,8 @@ Firing: Alarme, die in Prometheus gerade firing sind.</translation>
 <context>
     <name>halab::app::PairPage</name>
     <message>
-        <source>Picture of the pair</source>
-        <translation>Bild des Paars</translation>
+        <source>Topology of the pair</source>
+        <translation>Topologie des Paars</translation>
     </message>
     <message>
         <source>Back to the lab</source>
@@ -23845,8 +23845,8 @@ Firing: Alarme, die in Prometheus gerade firing sind.</translation>
         <translation>Bericht…</translation>
     </message>
     <message>
-        <source>Picture or table</source>
-        <translation>Bild oder Tabelle</translation>
+        <source>Diagram or table</source>
+        <translation>Schaubild oder Tabelle</translation>
     </message>
     <message>
         <source>Light or dark</source>
@@ -23885,8 +23885,8 @@ Firing: Alarme, die in Prometheus gerade firing sind.</translation>
         <translation>Einen anderen Lauf desselben Labs wählen</translation>
     </message>
     <message>
-        <source>Story</source>
-        <translation>Verlauf</translation>
+        <source>Timeline</source>
+        <translation>Zeitleiste</translation>
     </message>
     <message>
         <source>Play</source>
@@ -24241,8 +24241,8 @@ Firing: Alarme, die in Prometheus gerade firing sind.</translation>
         <translation>Zurück zur Klasse</translation>
     </message>
     <message>
-        <source>Waiting for the picture…</source>
-        <translation>Warten auf das Bild…</translation>
+        <source>Waiting for the topology…</source>
+        <translation>Warten auf die Topologie…</translation>
     </message>
     <message>
         <source>Seat %1, %2</source>
@@ -24848,8 +24848,8 @@ Zum Ansehen klicken</translation>
 <context>
     <name>halab::app::StepStoryView</name>
     <message>
-        <source>The story of this step, with one row for each node</source>
-        <translation>Der Verlauf dieses Schritts, mit einer Zeile für jeden Knoten</translation>
+        <source>The timeline of this step, with one row for each node</source>
+        <translation>Die Zeitleiste dieses Schritts, mit einer Zeile für jeden Knoten</translation>
     </message>
     <message>
         <source>step %1</source>
@@ -24908,8 +24908,8 @@ Zum Ansehen klicken</translation>
 <context>
     <name>halab::app::StoryLanes</name>
     <message>
-        <source>Time line</source>
-        <translation>Zeitlinie</translation>
+        <source>Timeline</source>
+        <translation>Zeitleiste</translation>
     </message>
     <message>
         <source>%1 before the selected mark</source>
@@ -25339,8 +25339,8 @@ Zum Ansehen klicken</translation>
 <context>
     <name>halab::app::TimeBar</name>
     <message>
-        <source>Time line of the run</source>
-        <translation>Zeitlinie des Laufs</translation>
+        <source>Time bar of the run</source>
+        <translation>Zeitachse des Laufs</translation>
     </message>
     <message>
         <source>%1, live</source>
@@ -25483,8 +25483,8 @@ Zum Ansehen klicken</translation>
 <context>
     <name>halab::app::TopologyLegend</name>
     <message>
-        <source>Legend of the picture</source>
-        <translation>Legende des Bildes</translation>
+        <source>Legend of the topology</source>
+        <translation>Legende der Topologie</translation>
     </message>
     <message>
         <source>scrape</source>
@@ -25523,8 +25523,8 @@ Zum Ansehen klicken</translation>
         <translation>Letzte Aktion noch einmal zeigen</translation>
     </message>
     <message>
-        <source>The picture shows its effects again. The lab keeps running.</source>
-        <translation>Das Bild zeigt ihre Folgen noch einmal. Das Lab läuft weiter.</translation>
+        <source>The topology shows its effects again. The lab keeps running.</source>
+        <translation>Die Topologie zeigt ihre Folgen noch einmal. Das Lab läuft weiter.</translation>
     </message>
     <message>
         <source>resolved</source>
@@ -25535,8 +25535,8 @@ Zum Ansehen klicken</translation>
 <context>
     <name>halab::app::TopologyView</name>
     <message>
-        <source>Picture of the cluster</source>
-        <translation>Bild des Clusters</translation>
+        <source>Topology of the cluster</source>
+        <translation>Topologie des Clusters</translation>
     </message>
     <message>
         <source>cut</source>
@@ -25638,8 +25638,8 @@ Klicke, um die Verbindung zu trennen, wiederherzustellen oder zu verlangsamen</t
         <translation>Einpassen</translation>
     </message>
     <message>
-        <source>Fit the whole picture into view (0)</source>
-        <translation>Das ganze Bild einpassen (0)</translation>
+        <source>Fit the whole topology into view (0)</source>
+        <translation>Die ganze Topologie einpassen (0)</translation>
     </message>
 </context>
 <context>
@@ -25820,8 +25820,8 @@ Klicke, um die Verbindung zu trennen, wiederherzustellen oder zu verlangsamen</t
         <translation>Zeit, seit du beobachtest</translation>
     </message>
     <message>
-        <source>Picture or table</source>
-        <translation>Bild oder Tabelle</translation>
+        <source>Diagram or table</source>
+        <translation>Schaubild oder Tabelle</translation>
     </message>
     <message>
         <source>Light or dark</source>
@@ -25918,8 +25918,8 @@ Klicke, um die Verbindung zu trennen, wiederherzustellen oder zu verlangsamen</t
         <translation>Einstellungen</translation>
     </message>
     <message>
-        <source>Show the verdict beside the picture</source>
-        <translation>Das Urteil neben dem Bild zeigen</translation>
+        <source>Show the verdict beside the topology</source>
+        <translation>Das Urteil neben der Topologie zeigen</translation>
     </message>
     <message>
         <source>Select an alert under “Who gets what”, or a receiver, to see its way.</source>
@@ -25972,8 +25972,8 @@ Klicke, um die Verbindung zu trennen, wiederherzustellen oder zu verlangsamen</t
 <context>
     <name>halab::app::Worlds</name>
     <message>
-        <source>World</source>
-        <translation>Welt</translation>
+        <source>Runtime</source>
+        <translation>Umgebung</translation>
     </message>
     <message>
         <source>&amp;Loopback: real sockets, real time</source>

@@ -1035,8 +1035,8 @@
         <translation>Le guide a le bouton « %1 ».</translation>
     </message>
     <message>
-        <source>F6 goes to the next pane. In the picture, the arrow keys select a node and M opens its menu.</source>
-        <translation>F6 va au volet suivant. Dans l&apos;image, les flèches sélectionnent un nœud et M ouvre son menu.</translation>
+        <source>F6 goes to the next pane. In the topology, the arrow keys select a node and M opens its menu.</source>
+        <translation>F6 va au volet suivant. Dans la topologie, les flèches sélectionnent un nœud et M ouvre son menu.</translation>
     </message>
     <message>
         <source>The lab is paused. Ctrl+Space continues it.</source>
@@ -2741,8 +2741,8 @@
         <translation>Se déclenche ici faute des vraies métriques.</translation>
     </message>
     <message>
-        <source>Each stand-in for a target has the series whose absence these alerts report, with the value 1: %1.</source>
-        <translation>Chaque doublure d&apos;une cible a, avec la valeur 1, les séries dont ces alertes signalent l&apos;absence : %1.</translation>
+        <source>Each mock of a target has the series whose absence these alerts report, with the value 1: %1.</source>
+        <translation>Chaque simulacre d&apos;une cible a, avec la valeur 1, les séries dont ces alertes signalent l&apos;absence : %1.</translation>
     </message>
     <message>
         <source>These alerts fire here for lack of the real metrics, so they are silenced: %1. They can still delay other alerts of their group.</source>
@@ -2837,8 +2837,8 @@
         <translation>L&apos;option --%1 est omise, car le %2 du lab ne l&apos;accepte pas.</translation>
     </message>
     <message>
-        <source>The variable %1 in the address of a receiver has no value here. It leads to a stand-in.</source>
-        <translation>La variable %1 dans l&apos;adresse d&apos;un destinataire n&apos;a pas de valeur ici. Elle mène à une doublure.</translation>
+        <source>The variable %1 in the address of a receiver has no value here. It leads to a mock.</source>
+        <translation>La variable %1 dans l&apos;adresse d&apos;un destinataire n&apos;a pas de valeur ici. Elle mène à un simulacre.</translation>
     </message>
     <message>
         <source>This file is a template. Check the file that is made of it.</source>
@@ -2852,12 +2852,12 @@
         </translation>
     </message>
     <message>
-        <source>%1 stands in for %2. It accepts everything, and nothing leaves this machine.</source>
-        <translation>%1 remplace %2. Il accepte tout, et rien ne quitte cette machine.</translation>
+        <source>%1 is a mock of %2. It accepts everything, and nothing leaves this machine.</source>
+        <translation>%1 est un simulacre de %2. Il accepte tout, et rien ne quitte cette machine.</translation>
     </message>
     <message>
-        <source>Stand-ins have no certificates, so nodes connect to them without TLS.</source>
-        <translation>Les doublures n&apos;ont pas de certificats, les nœuds s&apos;y connectent donc sans TLS.</translation>
+        <source>Mocks have no certificates, so nodes connect to them without TLS.</source>
+        <translation>Les simulacres n&apos;ont pas de certificats, les nœuds s&apos;y connectent donc sans TLS.</translation>
     </message>
     <message>
         <source>%1 of the job %2</source>
@@ -2872,8 +2872,8 @@
         <translation>On ne sait pas quel serveur est « %1 ». Ici, cette adresse mène à %2.</translation>
     </message>
     <message>
-        <source>%1 stands in for the load balancer at %2.</source>
-        <translation>%1 remplace le répartiteur de charge à %2.</translation>
+        <source>%1 is a mock of the load balancer at %2.</source>
+        <translation>%1 est un simulacre du répartiteur de charge à %2.</translation>
     </message>
     <message>
         <source>%1: Prometheus finds Alertmanagers by %2, which finds nobody here. To send alerts, list the Alertmanagers there.</source>
@@ -4143,8 +4143,8 @@
         <translation>%1 · isolée</translation>
     </message>
     <message>
-        <source>stand-in</source>
-        <translation>doublure</translation>
+        <source>mock</source>
+        <translation>simulacre</translation>
     </message>
     <message>
         <source>no volume</source>
@@ -8392,8 +8392,8 @@
         <translation>Les notifications par %1 échouent sur %2. Ici, elles arrivent, car on ne sait pas quel destinataire échoue pour qui.</translation>
     </message>
     <message>
-        <source>Notifications by %1 fail on your servers, so its stand-in refuses them.</source>
-        <translation>Les notifications par %1 échouent sur vos serveurs, la doublure les refuse donc.</translation>
+        <source>Notifications by %1 fail on your servers, so its mock refuses them.</source>
+        <translation>Les notifications par %1 échouent sur vos serveurs, le simulacre les refuse donc.</translation>
     </message>
     <message>
         <source>%1 of the %2 active silences are created again, with new ids.</source>
@@ -8604,8 +8604,8 @@
         <translation>Aucune alerte ne signale cette panne.</translation>
     </message>
     <message>
-        <source>Failed trials: %1 of %2.</source>
-        <translation>Essais échoués : %1 sur %2.</translation>
+        <source>Failed drills: %1 of %2.</source>
+        <translation>Tests de pannes échoués : %1 sur %2.</translation>
     </message>
     <message>
         <source>until the last firing flush</source>
@@ -8776,12 +8776,12 @@
         <translation>Seul Prometheus 1 a -alertmanager.url. Le test de pannes demande au moins la version 2.</translation>
     </message>
     <message>
-        <source>No receiver has an integration, so these files notify nobody. The drill adds a stand-in webhook to: %1.</source>
-        <translation>Aucun destinataire n&apos;a d&apos;intégration, donc ces fichiers ne préviennent personne. Le test de pannes ajoute une doublure de webhook à : %1.</translation>
+        <source>No receiver has an integration, so these files notify nobody. The drill adds a mock webhook to: %1.</source>
+        <translation>Aucun destinataire n&apos;a d&apos;intégration, donc ces fichiers ne préviennent personne. Le test de pannes ajoute un simulacre de webhook à : %1.</translation>
     </message>
     <message>
-        <source>No alerting rule was read that the drill can fire. It uses a stand-in alert for each route.</source>
-        <translation>Le test de pannes n&apos;a lu aucune règle d&apos;alerte qu&apos;il puisse déclencher. Il utilise une doublure d&apos;alerte pour chaque route.</translation>
+        <source>No alerting rule was read that the drill can fire. It uses a mock alert for each route.</source>
+        <translation>Le test de pannes n&apos;a lu aucune règle d&apos;alerte qu&apos;il puisse déclencher. Il utilise un simulacre d&apos;alerte pour chaque route.</translation>
     </message>
     <message>
         <source>The Secret of Alertmanager was not read. The drill takes only the AlertmanagerConfig resources.</source>
@@ -8792,12 +8792,12 @@
         <translation>Aucune configuration n&apos;est montée pour Prometheus. Le test de pannes prend le fichier d&apos;exemple de son image.</translation>
     </message>
     <message>
-        <source>The configuration of Alertmanager was not read. The drill sends all alerts to a stand-in, with the default intervals.</source>
-        <translation>La configuration d&apos;Alertmanager n&apos;a pas été lue. Le test de pannes envoie toutes les alertes à une doublure, avec les intervalles par défaut.</translation>
+        <source>The configuration of Alertmanager was not read. The drill sends all alerts to a mock, with the default intervals.</source>
+        <translation>La configuration d&apos;Alertmanager n&apos;a pas été lue. Le test de pannes envoie toutes les alertes à un simulacre, avec les intervalles par défaut.</translation>
     </message>
     <message>
-        <source>The routes are stand-ins.</source>
-        <translation>Les routes sont des doublures.</translation>
+        <source>The routes are mocks.</source>
+        <translation>Les routes sont des simulacres.</translation>
     </message>
     <message>
         <source>The heartbeat %1 is sent only every %2, so nobody misses it in time.</source>
@@ -8816,8 +8816,8 @@
         <translation>Le remote_write de %1 pointe vers ce même serveur. Le test de pannes l&apos;omet.</translation>
     </message>
     <message>
-        <source>%1 stands in for %2. It answers scrapes, without the real metrics.</source>
-        <translation>%1 remplace %2. Il répond aux collectes, sans les vraies métriques.</translation>
+        <source>%1 is a mock of %2. It answers scrapes, without the real metrics.</source>
+        <translation>%1 est un simulacre de %2. Il répond aux collectes, sans les vraies métriques.</translation>
     </message>
     <message>
         <source>These templates were not read, and are assumed to exist: %1.</source>
@@ -9103,8 +9103,8 @@
         <translation>Chaque exécution commence le jeudi 1er janvier 2026 à 00:00 UTC. Chaque route est considérée comme active, sauf si elle est muette toute la semaine.</translation>
     </message>
     <message>
-        <source>Rules whose metrics no stand-in exports are not evaluated.</source>
-        <translation>Les règles dont aucune doublure n&apos;exporte les métriques ne sont pas évaluées.</translation>
+        <source>Rules whose metrics no mock exports are not evaluated.</source>
+        <translation>Les règles dont aucun simulacre n&apos;exporte les métriques ne sont pas évaluées.</translation>
     </message>
     <message>
         <source>All alerts are lost, such as %1 for the receiver %2.</source>
@@ -9182,8 +9182,8 @@
         <translation>Le test de pannes déclenche des alertes de test, les apps continuent donc de tourner.</translation>
     </message>
     <message>
-        <source>This trial passed.</source>
-        <translation>Cet essai a réussi.</translation>
+        <source>This drill passed.</source>
+        <translation>Ce test de pannes a réussi.</translation>
     </message>
     <message>
         <source>%1 is running again, so that does not count. Repeat your action, and leave it off.</source>
@@ -9250,16 +9250,16 @@
         <translation>Il y a une deuxième cause. %1</translation>
     </message>
     <message>
-        <source>This trial failed.</source>
-        <translation>Cet essai a échoué.</translation>
+        <source>This drill failed.</source>
+        <translation>Ce test de pannes a échoué.</translation>
     </message>
     <message>
         <source>The copy of your cluster was not ready after %1 minutes.</source>
         <translation>La copie de votre cluster n&apos;était pas prête après %1 minutes.</translation>
     </message>
     <message>
-        <source>This trial had no result after %1 minutes.</source>
-        <translation>Cet essai n&apos;avait pas de résultat après %1 minutes.</translation>
+        <source>This drill had no result after %1 minutes.</source>
+        <translation>Ce test de pannes n&apos;avait pas de résultat après %1 minutes.</translation>
     </message>
     <message>
         <source>until the last flush with nothing due</source>
@@ -9893,8 +9893,8 @@
         <translation>Aucun fichier ne dit ce qui est installé pour %1. HA Lab suppose&#xa0;: %2.</translation>
     </message>
     <message>
-        <source>%1 does not work until these are filled in: %2. HA Lab uses stand-in values.</source>
-        <translation>%1 ne fonctionne pas tant que ceci n&apos;est pas rempli&#xa0;: %2. HA Lab utilise des valeurs de remplacement.</translation>
+        <source>%1 does not work until these are filled in: %2. HA Lab uses mock values.</source>
+        <translation>%1 ne fonctionne pas tant que ceci n&apos;est pas rempli&#xa0;: %2. HA Lab utilise des valeurs simulées.</translation>
     </message>
     <message>
         <source>the files of the Alertmanager at %1</source>
@@ -10375,8 +10375,8 @@
         <translation>Cet Alertmanager ne joint pas un pair. C&apos;est sans gravité si ce pair n&apos;existe plus, par exemple après le remplacement d&apos;un pod. Sinon, vérifiez qu&apos;aucun pare-feu ni aucune NetworkPolicy ne bloque l&apos;adresse.</translation>
     </message>
     <message>
-        <source>%1 is a stand-in for a real service. Add that service in the Alertmanager&apos;s configuration.</source>
-        <translation>%1 est la doublure d&apos;un vrai service. Ajoutez ce service dans la configuration de l&apos;Alertmanager.</translation>
+        <source>%1 is a mock of a real service. Add that service in the Alertmanager&apos;s configuration.</source>
+        <translation>%1 est le simulacre d&apos;un vrai service. Ajoutez ce service dans la configuration de l&apos;Alertmanager.</translation>
     </message>
     <message>
         <source>Only an Alertmanager sends notifications to a receiver.</source>
@@ -10885,12 +10885,12 @@
         <translation>Cliquez sur *Continuer*</translation>
     </message>
     <message>
-        <source>Look at the picture</source>
-        <translation>Regardez l&apos;image</translation>
+        <source>Look at the topology</source>
+        <translation>Regardez la topologie</translation>
     </message>
     <message>
-        <source>Look at the story below the picture</source>
-        <translation>Regardez le récit sous l&apos;image</translation>
+        <source>Look at the timeline below the topology</source>
+        <translation>Regardez la chronologie sous la topologie</translation>
     </message>
     <message>
         <source>Open the tab *Samples*</source>
@@ -11307,8 +11307,8 @@
         </translation>
     </message>
     <message>
-        <source>The trial had stand-ins, so the real addresses were not tried.</source>
-        <translation>L&apos;essai a utilisé des remplaçants, donc les vraies adresses n&apos;ont pas été essayées.</translation>
+        <source>The drill used mocks, so the real addresses were not tried.</source>
+        <translation>Le test de pannes a utilisé des simulacres, donc les vraies adresses n&apos;ont pas été essayées.</translation>
     </message>
     <message>
         <source>These servers can notify nobody.</source>
@@ -11671,8 +11671,8 @@
         <translation>Un chemin commence par une barre oblique, comme /metrics.</translation>
     </message>
     <message>
-        <source>%1 stands in for real addresses. Change them in its settings.</source>
-        <translation>%1 remplace de vraies adresses. Modifiez-les dans ses réglages.</translation>
+        <source>%1 is a mock of real addresses. Change them in its settings.</source>
+        <translation>%1 est un simulacre de vraies adresses. Modifiez-les dans ses réglages.</translation>
     </message>
     <message>
         <source>everything else</source>
@@ -13893,8 +13893,8 @@ en haute disponibilité</translation>
         <translation>Le cluster ne peut pas être jugé, à cause de %1.</translation>
     </message>
     <message>
-        <source>Stand-ins answered at these addresses, where nothing will answer for real: %1.</source>
-        <translation>Des remplaçants ont répondu à ces adresses, où rien ne répondra en réalité : %1.</translation>
+        <source>Mocks answered at these addresses, where nothing will answer for real: %1.</source>
+        <translation>Des simulacres ont répondu à ces adresses, où rien ne répondra en réalité : %1.</translation>
     </message>
     <message>
         <source>The design is judged with the intervals, rules and heartbeat of its export.</source>
@@ -13986,8 +13986,8 @@ en haute disponibilité</translation>
         <translation>Cliquez sur *%2* pour %1, puis sur *Créer*</translation>
     </message>
     <message>
-        <source>You see a simulated copy of your cluster, in the trial “%1”.</source>
-        <translation>Vous voyez une copie simulée de votre cluster, dans l’essai «&#xa0;%1&#xa0;».</translation>
+        <source>You see a simulated copy of your cluster, in the drill “%1”.</source>
+        <translation>Vous voyez une copie simulée de votre cluster, dans le test de pannes «&#xa0;%1&#xa0;».</translation>
     </message>
     <message>
         <source>%1 has notified %2 of several alerts: %3 firing and %4 resolved.</source>
@@ -14175,8 +14175,8 @@ en haute disponibilité</translation>
         <translation>%1 sur %2 résolus</translation>
     </message>
     <message>
-        <source>The lab repeats the outage. A change ends the try.</source>
-        <translation>Le lab répète la panne. Une modification met fin à l’essai.</translation>
+        <source>The lab repeats the outage. A change ends the drill.</source>
+        <translation>Le lab répète la panne. Une modification met fin au test de pannes.</translation>
     </message>
     <message>
         <source>You named it: **%1**.</source>
@@ -14235,13 +14235,13 @@ en haute disponibilité</translation>
         <translation>Il y a plus d’un défaut. Ces modifications sont récentes :</translation>
     </message>
     <message>
-        <source>A change has ended this try, so it does not count. %1 to test the new state.</source>
+        <source>A change has ended this drill, so it does not count. %1 to test the new state.</source>
         <comment>%1 is an instruction</comment>
-        <translation>Une modification a mis fin à cet essai, qui ne compte donc pas. %1 pour tester le nouvel état.</translation>
+        <translation>Une modification a mis fin à ce test de pannes, qui ne compte donc pas. %1 pour tester le nouvel état.</translation>
     </message>
     <message>
-        <source>the try begins</source>
-        <translation>l’essai commence</translation>
+        <source>the drill of the incident begins</source>
+        <translation>le test de pannes de l’incident commence</translation>
     </message>
     <message>
         <source>no page</source>
@@ -16034,12 +16034,12 @@ en haute disponibilité</translation>
         <translation>a reçu %1 notifications</translation>
     </message>
     <message>
-        <source>The picture</source>
-        <translation>L’image</translation>
+        <source>The topology</source>
+        <translation>La topologie</translation>
     </message>
     <message>
-        <source>The story of this step</source>
-        <translation>Le déroulement de cette étape</translation>
+        <source>The timeline of this step</source>
+        <translation>La chronologie de cette étape</translation>
     </message>
     <message>
         <source>%1 and %2</source>
@@ -17294,20 +17294,20 @@ HA Lab n&apos;a pas de police capable de les imprimer. Un rapport sous forme de 
 <context>
     <name>TopologyExportText</name>
     <message>
-        <source>The picture is too large for PNG. Save it as SVG.</source>
+        <source>The image is too large for PNG. Save it as SVG.</source>
         <translation>L&apos;image est trop grande pour un PNG. Enregistrez-la en SVG.</translation>
     </message>
     <message>
-        <source>There is no picture yet.</source>
-        <translation>Il n&apos;y a pas encore d&apos;image.</translation>
+        <source>There is no topology yet.</source>
+        <translation>Il n&apos;y a pas encore de topologie.</translation>
     </message>
     <message>
         <source>The name must end with .svg or .png.</source>
         <translation>Le nom doit se terminer par .svg ou .png.</translation>
     </message>
     <message>
-        <source>Save the picture</source>
-        <translation>Enregistrer l&apos;image</translation>
+        <source>Save the topology as an image</source>
+        <translation>Enregistrer la topologie comme image</translation>
     </message>
 </context>
 <context>
@@ -17460,8 +17460,8 @@ HA Lab n&apos;a pas de police capable de les imprimer. Un rapport sous forme de 
         <translation>&lt;p&gt;&lt;b&gt;HA Lab %1&lt;/b&gt;&lt;/p&gt;&lt;p&gt;Apprenez comment Prometheus et Alertmanager restent disponibles, en les arrêtant.&lt;/p&gt;&lt;p&gt;Les serveurs d&apos;un lab sont les propres implémentations de HA Lab. Ils utilisent les vrais protocoles.&lt;/p&gt;&lt;p&gt;HA Lab est un logiciel libre sous GNU GPL, version 3 ou ultérieure. Il est fourni sans garantie.&lt;/p&gt;</translation>
     </message>
     <message>
-        <source>&lt;table cellspacing=6&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Tab, Shift+Tab&lt;/b&gt;&lt;/td&gt;&lt;td&gt;next or previous control&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;F1, Shift+F1&lt;/b&gt;&lt;/td&gt;&lt;td&gt;say where you are; show this list&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;F6, Shift+F6&lt;/b&gt;&lt;/td&gt;&lt;td&gt;next or previous pane&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;F7&lt;/b&gt;&lt;/td&gt;&lt;td&gt;in an exercise: show or hide the details&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Arrows&lt;/b&gt;&lt;/td&gt;&lt;td&gt;in the picture: select a node; in tabs: change the page&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;M&lt;/b&gt; or the menu key&lt;/td&gt;&lt;td&gt;actions for the node: stop, kill, pause, start&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;L, G&lt;/b&gt;&lt;/td&gt;&lt;td&gt;in the picture: select the node&apos;s next link; the next machine or zone&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;+ − 0&lt;/b&gt;&lt;/td&gt;&lt;td&gt;in the picture: zoom in, zoom out, fit&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Delete&lt;/b&gt;&lt;/td&gt;&lt;td&gt;stop the node; in your own cluster: remove the node or link&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Esc&lt;/b&gt;&lt;/td&gt;&lt;td&gt;in the picture: deselect the node&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+L&lt;/b&gt;&lt;/td&gt;&lt;td&gt;picture or table&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+1 to 4&lt;/b&gt;&lt;/td&gt;&lt;td&gt;picture, node, sequence, events&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Shift+E&lt;/b&gt;&lt;/td&gt;&lt;td&gt;query a Prometheus&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl and + − 0&lt;/b&gt;&lt;/td&gt;&lt;td&gt;larger, smaller, normal text&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;F9&lt;/b&gt; or Ctrl+E&lt;/td&gt;&lt;td&gt;solve this step&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Space&lt;/b&gt;&lt;/td&gt;&lt;td&gt;pause or continue&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Alt+End&lt;/b&gt;&lt;/td&gt;&lt;td&gt;return from the past to live&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+G&lt;/b&gt;&lt;/td&gt;&lt;td&gt;in the past of a simulated lab: continue from here&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+.&lt;/b&gt;&lt;/td&gt;&lt;td&gt;run to the next event and pause there&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Shift+N, D, K&lt;/b&gt;&lt;/td&gt;&lt;td&gt;run until a notification is sent, an Alertmanager decides, or a check passes or fails&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Shift+A&lt;/b&gt;&lt;/td&gt;&lt;td&gt;replay the last packet slowly&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+R&lt;/b&gt;&lt;/td&gt;&lt;td&gt;start over&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+F&lt;/b&gt;&lt;/td&gt;&lt;td&gt;search the exercises; in a lab: filter the events&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Alt+Left, Alt+Right&lt;/b&gt;&lt;/td&gt;&lt;td&gt;go back; open the next exercise&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+N, Ctrl+O&lt;/b&gt;&lt;/td&gt;&lt;td&gt;your own cluster: build one; open its files&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Insert, F8, Ctrl+Shift+F&lt;/b&gt;&lt;/td&gt;&lt;td&gt;in your own cluster: add a node, go to the next finding, fire an alert&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;C, F2, Ctrl+C, Ctrl+V, Ctrl+Z&lt;/b&gt;&lt;/td&gt;&lt;td&gt;in your own cluster: add a link, rename, copy, paste a replica, undo&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;X, Ctrl+A&lt;/b&gt;&lt;/td&gt;&lt;td&gt;in your own cluster: select another card, select all cards&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+S&lt;/b&gt;&lt;/td&gt;&lt;td&gt;save your own cluster as a lab folder&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;F5&lt;/b&gt;&lt;/td&gt;&lt;td&gt;present the lab on a projector; Space or a clicker continues, N shows the notes&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+T&lt;/b&gt;&lt;/td&gt;&lt;td&gt;light or dark&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+D&lt;/b&gt;&lt;/td&gt;&lt;td&gt;drill the cluster: try each failure&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Shift+S&lt;/b&gt;&lt;/td&gt;&lt;td&gt;export the lab for real servers&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Alt+S, Ctrl+Alt+O&lt;/b&gt;&lt;/td&gt;&lt;td&gt;save a recording of the run; open a recording&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Alt+R&lt;/b&gt;&lt;/td&gt;&lt;td&gt;save a report of the run&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Shift+O&lt;/b&gt;&lt;/td&gt;&lt;td&gt;open a folder with configuration files or a lab&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Shift+W&lt;/b&gt;&lt;/td&gt;&lt;td&gt;explain why notifications were sent or not&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Shift+L&lt;/b&gt;&lt;/td&gt;&lt;td&gt;explain notifications from the logs of your own Alertmanagers&lt;/td&gt;&lt;/tr&gt;&lt;/table&gt;</source>
-        <translation>&lt;table cellspacing=6&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Tab, Maj+Tab&lt;/b&gt;&lt;/td&gt;&lt;td&gt;élément suivant ou précédent&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;F1, Maj+F1&lt;/b&gt;&lt;/td&gt;&lt;td&gt;dire où vous êtes ; afficher cette liste&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;F6, Maj+F6&lt;/b&gt;&lt;/td&gt;&lt;td&gt;volet suivant ou précédent&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;F7&lt;/b&gt;&lt;/td&gt;&lt;td&gt;dans un exercice : afficher ou masquer les détails&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Flèches&lt;/b&gt;&lt;/td&gt;&lt;td&gt;dans l&apos;image : choisir un nœud ; dans les onglets : changer de page&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;M&lt;/b&gt; ou la touche Menu&lt;/td&gt;&lt;td&gt;actions sur le nœud : arrêter, tuer, suspendre, démarrer&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;L, G&lt;/b&gt;&lt;/td&gt;&lt;td&gt;dans l&apos;image : choisir le lien suivant du nœud ; la machine ou la zone suivante&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;+ − 0&lt;/b&gt;&lt;/td&gt;&lt;td&gt;dans l&apos;image : agrandir, réduire, ajuster&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Suppr&lt;/b&gt;&lt;/td&gt;&lt;td&gt;arrêter le nœud&#xa0;; dans votre cluster&#xa0;: retirer le nœud ou la liaison&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Échap&lt;/b&gt;&lt;/td&gt;&lt;td&gt;dans l&apos;image : désélectionner le nœud&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+L&lt;/b&gt;&lt;/td&gt;&lt;td&gt;image ou tableau&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+1 à 4&lt;/b&gt;&lt;/td&gt;&lt;td&gt;image, nœud, séquence, événements&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Maj+E&lt;/b&gt;&lt;/td&gt;&lt;td&gt;interroger un Prometheus&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl et + − 0&lt;/b&gt;&lt;/td&gt;&lt;td&gt;texte plus grand, plus petit, normal&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;F9&lt;/b&gt; ou Ctrl+E&lt;/td&gt;&lt;td&gt;résoudre cette étape&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Espace&lt;/b&gt;&lt;/td&gt;&lt;td&gt;suspendre ou continuer&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Alt+Fin&lt;/b&gt;&lt;/td&gt;&lt;td&gt;revenir du passé au direct&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+G&lt;/b&gt;&lt;/td&gt;&lt;td&gt;dans le passé d&apos;un lab simulé : continuer à partir d&apos;ici&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+.&lt;/b&gt;&lt;/td&gt;&lt;td&gt;avancer jusqu&apos;à l&apos;événement suivant et s&apos;y arrêter&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Maj+N, D, K&lt;/b&gt;&lt;/td&gt;&lt;td&gt;avancer jusqu&apos;à l&apos;envoi d&apos;une notification, la décision d&apos;un Alertmanager ou le résultat d&apos;un contrôle&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Maj+A&lt;/b&gt;&lt;/td&gt;&lt;td&gt;remontrer lentement le dernier paquet&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+R&lt;/b&gt;&lt;/td&gt;&lt;td&gt;recommencer&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+F&lt;/b&gt;&lt;/td&gt;&lt;td&gt;chercher dans les exercices ; dans un lab : filtrer les événements&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Alt+Gauche, Alt+Droite&lt;/b&gt;&lt;/td&gt;&lt;td&gt;revenir en arrière ; ouvrir l&apos;exercice suivant&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+N, Ctrl+O&lt;/b&gt;&lt;/td&gt;&lt;td&gt;votre propre cluster : en construire un ; ouvrir ses fichiers&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Inser, F8, Ctrl+Maj+F&lt;/b&gt;&lt;/td&gt;&lt;td&gt;dans votre propre cluster : ajouter un nœud, aller à la remarque suivante, déclencher une alerte&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;C, F2, Ctrl+C, Ctrl+V, Ctrl+Z&lt;/b&gt;&lt;/td&gt;&lt;td&gt;dans votre cluster&#xa0;: ajouter une liaison, renommer, copier, coller un réplica, annuler&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;X, Ctrl+A&lt;/b&gt;&lt;/td&gt;&lt;td&gt;dans votre propre cluster : sélectionner une autre carte, toutes les cartes&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+S&lt;/b&gt;&lt;/td&gt;&lt;td&gt;enregistrer votre propre cluster comme dossier de lab&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;F5&lt;/b&gt;&lt;/td&gt;&lt;td&gt;présenter le lab au projecteur ; Espace ou une télécommande continue, N affiche les notes&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+T&lt;/b&gt;&lt;/td&gt;&lt;td&gt;clair ou sombre&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+D&lt;/b&gt;&lt;/td&gt;&lt;td&gt;tester le cluster : essayer chaque panne&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Maj+S&lt;/b&gt;&lt;/td&gt;&lt;td&gt;exporter le lab pour de vrais serveurs&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Alt+S, Ctrl+Alt+O&lt;/b&gt;&lt;/td&gt;&lt;td&gt;enregistrer l&apos;exécution ; ouvrir un enregistrement&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Alt+R&lt;/b&gt;&lt;/td&gt;&lt;td&gt;enregistrer un rapport sur l&apos;exécution&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Maj+O&lt;/b&gt;&lt;/td&gt;&lt;td&gt;ouvrir un dossier de fichiers de configuration ou de lab&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Maj+W&lt;/b&gt;&lt;/td&gt;&lt;td&gt;expliquer pourquoi des notifications ont été envoyées ou non&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Maj+L&lt;/b&gt;&lt;/td&gt;&lt;td&gt;expliquer des notifications à partir des journaux de vos propres Alertmanagers&lt;/td&gt;&lt;/tr&gt;&lt;/table&gt;</translation>
+        <source>&lt;table cellspacing=6&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Tab, Shift+Tab&lt;/b&gt;&lt;/td&gt;&lt;td&gt;next or previous control&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;F1, Shift+F1&lt;/b&gt;&lt;/td&gt;&lt;td&gt;say where you are; show this list&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;F6, Shift+F6&lt;/b&gt;&lt;/td&gt;&lt;td&gt;next or previous pane&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;F7&lt;/b&gt;&lt;/td&gt;&lt;td&gt;in an exercise: show or hide the details&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Arrows&lt;/b&gt;&lt;/td&gt;&lt;td&gt;in the topology: select a node; in tabs: change the page&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;M&lt;/b&gt; or the menu key&lt;/td&gt;&lt;td&gt;actions for the node: stop, kill, pause, start&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;L, G&lt;/b&gt;&lt;/td&gt;&lt;td&gt;in the topology: select the node&apos;s next link; the next machine or zone&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;+ − 0&lt;/b&gt;&lt;/td&gt;&lt;td&gt;in the topology: zoom in, zoom out, fit&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Delete&lt;/b&gt;&lt;/td&gt;&lt;td&gt;stop the node; in your own cluster: remove the node or link&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Esc&lt;/b&gt;&lt;/td&gt;&lt;td&gt;in the topology: deselect the node&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+L&lt;/b&gt;&lt;/td&gt;&lt;td&gt;diagram or table&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+1 to 4&lt;/b&gt;&lt;/td&gt;&lt;td&gt;topology, node, sequence, events&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Shift+E&lt;/b&gt;&lt;/td&gt;&lt;td&gt;query a Prometheus&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl and + − 0&lt;/b&gt;&lt;/td&gt;&lt;td&gt;larger, smaller, normal text&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;F9&lt;/b&gt; or Ctrl+E&lt;/td&gt;&lt;td&gt;solve this step&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Space&lt;/b&gt;&lt;/td&gt;&lt;td&gt;pause or continue&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Alt+End&lt;/b&gt;&lt;/td&gt;&lt;td&gt;return from the past to live&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+G&lt;/b&gt;&lt;/td&gt;&lt;td&gt;in the past of a simulated lab: continue from here&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+.&lt;/b&gt;&lt;/td&gt;&lt;td&gt;run to the next event and pause there&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Shift+N, D, K&lt;/b&gt;&lt;/td&gt;&lt;td&gt;run until a notification is sent, an Alertmanager decides, or a check passes or fails&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Shift+A&lt;/b&gt;&lt;/td&gt;&lt;td&gt;replay the last packet slowly&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+R&lt;/b&gt;&lt;/td&gt;&lt;td&gt;start over&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+F&lt;/b&gt;&lt;/td&gt;&lt;td&gt;search the exercises; in a lab: filter the events&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Alt+Left, Alt+Right&lt;/b&gt;&lt;/td&gt;&lt;td&gt;go back; open the next exercise&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+N, Ctrl+O&lt;/b&gt;&lt;/td&gt;&lt;td&gt;your own cluster: build one; open its files&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Insert, F8, Ctrl+Shift+F&lt;/b&gt;&lt;/td&gt;&lt;td&gt;in your own cluster: add a node, go to the next finding, fire an alert&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;C, F2, Ctrl+C, Ctrl+V, Ctrl+Z&lt;/b&gt;&lt;/td&gt;&lt;td&gt;in your own cluster: add a link, rename, copy, paste a replica, undo&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;X, Ctrl+A&lt;/b&gt;&lt;/td&gt;&lt;td&gt;in your own cluster: select another card, select all cards&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+S&lt;/b&gt;&lt;/td&gt;&lt;td&gt;save your own cluster as a lab folder&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;F5&lt;/b&gt;&lt;/td&gt;&lt;td&gt;present the lab on a projector; Space or a clicker continues, N shows the notes&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+T&lt;/b&gt;&lt;/td&gt;&lt;td&gt;light or dark&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+D&lt;/b&gt;&lt;/td&gt;&lt;td&gt;drill the cluster: try each failure&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Shift+S&lt;/b&gt;&lt;/td&gt;&lt;td&gt;export the lab for real servers&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Alt+S, Ctrl+Alt+O&lt;/b&gt;&lt;/td&gt;&lt;td&gt;save a recording of the run; open a recording&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Alt+R&lt;/b&gt;&lt;/td&gt;&lt;td&gt;save a report of the run&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Shift+O&lt;/b&gt;&lt;/td&gt;&lt;td&gt;open a folder with configuration files or a lab&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Shift+W&lt;/b&gt;&lt;/td&gt;&lt;td&gt;explain why notifications were sent or not&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Shift+L&lt;/b&gt;&lt;/td&gt;&lt;td&gt;explain notifications from the logs of your own Alertmanagers&lt;/td&gt;&lt;/tr&gt;&lt;/table&gt;</source>
+        <translation>&lt;table cellspacing=6&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Tab, Maj+Tab&lt;/b&gt;&lt;/td&gt;&lt;td&gt;élément suivant ou précédent&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;F1, Maj+F1&lt;/b&gt;&lt;/td&gt;&lt;td&gt;dire où vous êtes ; afficher cette liste&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;F6, Maj+F6&lt;/b&gt;&lt;/td&gt;&lt;td&gt;volet suivant ou précédent&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;F7&lt;/b&gt;&lt;/td&gt;&lt;td&gt;dans un exercice : afficher ou masquer les détails&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Flèches&lt;/b&gt;&lt;/td&gt;&lt;td&gt;dans la topologie : choisir un nœud ; dans les onglets : changer de page&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;M&lt;/b&gt; ou la touche Menu&lt;/td&gt;&lt;td&gt;actions sur le nœud : arrêter, tuer, suspendre, démarrer&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;L, G&lt;/b&gt;&lt;/td&gt;&lt;td&gt;dans la topologie : choisir le lien suivant du nœud ; la machine ou la zone suivante&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;+ − 0&lt;/b&gt;&lt;/td&gt;&lt;td&gt;dans la topologie : agrandir, réduire, ajuster&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Suppr&lt;/b&gt;&lt;/td&gt;&lt;td&gt;arrêter le nœud&#xa0;; dans votre cluster&#xa0;: retirer le nœud ou la liaison&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Échap&lt;/b&gt;&lt;/td&gt;&lt;td&gt;dans la topologie : désélectionner le nœud&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+L&lt;/b&gt;&lt;/td&gt;&lt;td&gt;diagramme ou tableau&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+1 à 4&lt;/b&gt;&lt;/td&gt;&lt;td&gt;topologie, nœud, séquence, événements&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Maj+E&lt;/b&gt;&lt;/td&gt;&lt;td&gt;interroger un Prometheus&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl et + − 0&lt;/b&gt;&lt;/td&gt;&lt;td&gt;texte plus grand, plus petit, normal&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;F9&lt;/b&gt; ou Ctrl+E&lt;/td&gt;&lt;td&gt;résoudre cette étape&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Espace&lt;/b&gt;&lt;/td&gt;&lt;td&gt;suspendre ou continuer&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Alt+Fin&lt;/b&gt;&lt;/td&gt;&lt;td&gt;revenir du passé au direct&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+G&lt;/b&gt;&lt;/td&gt;&lt;td&gt;dans le passé d&apos;un lab simulé : continuer à partir d&apos;ici&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+.&lt;/b&gt;&lt;/td&gt;&lt;td&gt;avancer jusqu&apos;à l&apos;événement suivant et s&apos;y arrêter&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Maj+N, D, K&lt;/b&gt;&lt;/td&gt;&lt;td&gt;avancer jusqu&apos;à l&apos;envoi d&apos;une notification, la décision d&apos;un Alertmanager ou le résultat d&apos;un contrôle&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Maj+A&lt;/b&gt;&lt;/td&gt;&lt;td&gt;remontrer lentement le dernier paquet&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+R&lt;/b&gt;&lt;/td&gt;&lt;td&gt;recommencer&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+F&lt;/b&gt;&lt;/td&gt;&lt;td&gt;chercher dans les exercices ; dans un lab : filtrer les événements&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Alt+Gauche, Alt+Droite&lt;/b&gt;&lt;/td&gt;&lt;td&gt;revenir en arrière ; ouvrir l&apos;exercice suivant&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+N, Ctrl+O&lt;/b&gt;&lt;/td&gt;&lt;td&gt;votre propre cluster : en construire un ; ouvrir ses fichiers&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Inser, F8, Ctrl+Maj+F&lt;/b&gt;&lt;/td&gt;&lt;td&gt;dans votre propre cluster : ajouter un nœud, aller à la remarque suivante, déclencher une alerte&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;C, F2, Ctrl+C, Ctrl+V, Ctrl+Z&lt;/b&gt;&lt;/td&gt;&lt;td&gt;dans votre cluster&#xa0;: ajouter une liaison, renommer, copier, coller un réplica, annuler&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;X, Ctrl+A&lt;/b&gt;&lt;/td&gt;&lt;td&gt;dans votre propre cluster : sélectionner une autre carte, toutes les cartes&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+S&lt;/b&gt;&lt;/td&gt;&lt;td&gt;enregistrer votre propre cluster comme dossier de lab&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;F5&lt;/b&gt;&lt;/td&gt;&lt;td&gt;présenter le lab au projecteur ; Espace ou une télécommande continue, N affiche les notes&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+T&lt;/b&gt;&lt;/td&gt;&lt;td&gt;clair ou sombre&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+D&lt;/b&gt;&lt;/td&gt;&lt;td&gt;tester le cluster : essayer chaque panne&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Maj+S&lt;/b&gt;&lt;/td&gt;&lt;td&gt;exporter le lab pour de vrais serveurs&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Alt+S, Ctrl+Alt+O&lt;/b&gt;&lt;/td&gt;&lt;td&gt;enregistrer l&apos;exécution ; ouvrir un enregistrement&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Alt+R&lt;/b&gt;&lt;/td&gt;&lt;td&gt;enregistrer un rapport sur l&apos;exécution&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Maj+O&lt;/b&gt;&lt;/td&gt;&lt;td&gt;ouvrir un dossier de fichiers de configuration ou de lab&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Maj+W&lt;/b&gt;&lt;/td&gt;&lt;td&gt;expliquer pourquoi des notifications ont été envoyées ou non&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Maj+L&lt;/b&gt;&lt;/td&gt;&lt;td&gt;expliquer des notifications à partir des journaux de vos propres Alertmanagers&lt;/td&gt;&lt;/tr&gt;&lt;/table&gt;</translation>
     </message>
 </context>
 <context>
@@ -17708,8 +17708,8 @@ HA Lab n&apos;a pas de police capable de les imprimer. Un rapport sous forme de 
         <translation>%1 (double-clic sur les onglets)</translation>
     </message>
     <message>
-        <source>Pages below the picture</source>
-        <translation>Pages sous l&apos;image</translation>
+        <source>Pages below the topology</source>
+        <translation>Pages sous la topologie</translation>
     </message>
     <message>
         <source>Use the whole height</source>
@@ -18419,12 +18419,12 @@ Un clic masque cette série. Ctrl+clic affiche seulement celle-ci.</translation>
         <translation>Conseils</translation>
     </message>
     <message>
-        <source>The picture runs with short intervals. The verdict and the export do not use them.</source>
-        <translation>Le schéma tourne avec des intervalles courts. Le verdict et l&apos;export ne les utilisent pas.</translation>
+        <source>The lab runs with short intervals. The verdict and the export do not use them.</source>
+        <translation>Le lab tourne avec des intervalles courts. Le verdict et l&apos;export ne les utilisent pas.</translation>
     </message>
     <message>
-        <source>The picture runs with the intervals of its files, so an alert can take minutes.</source>
-        <translation>Le schéma tourne avec les intervalles de ses fichiers, donc une alerte peut prendre des minutes.</translation>
+        <source>The lab runs with the intervals of its files, so an alert can take minutes.</source>
+        <translation>Le lab tourne avec les intervalles de ses fichiers, donc une alerte peut prendre des minutes.</translation>
     </message>
     <message>
         <source>There is no further advice.</source>
@@ -19990,8 +19990,8 @@ Faites ensuite glisser le point d’un Prometheus vers un Alertmanager.</transla
 <context>
     <name>halab::app::ExportTrial</name>
     <message>
-        <source>Progress of the trial</source>
-        <translation>Progression de l&apos;essai</translation>
+        <source>Progress of the drill</source>
+        <translation>Progression du test de pannes</translation>
     </message>
     <message>
         <source>Simulating failures: %1 of %2 runs</source>
@@ -21078,8 +21078,8 @@ Faites ensuite glisser le point d’un Prometheus vers un Alertmanager.</transla
         <translation>La panne va commencer</translation>
     </message>
     <message>
-        <source>The pager during your try</source>
-        <translation>Le pager pendant votre essai</translation>
+        <source>The pager during your drill</source>
+        <translation>Le pager pendant votre test de pannes</translation>
     </message>
     <message>
         <source>Outage: %1 s</source>
@@ -21132,8 +21132,8 @@ Faites ensuite glisser le point d’un Prometheus vers un Alertmanager.</transla
         <translation>Cet Alertmanager ne fait pas partie du lab. Il a rejoint le cluster par gossip et partage les silences et le journal des notifications avec ses pairs. Arrêtez-le là où vous l&apos;avez démarré.</translation>
     </message>
     <message>
-        <source>Click a node in the picture to inspect it.</source>
-        <translation>Cliquez sur un nœud dans l&apos;image pour l&apos;inspecter.</translation>
+        <source>Click a node in the topology to inspect it.</source>
+        <translation>Cliquez sur un nœud dans la topologie pour l&apos;inspecter.</translation>
     </message>
     <message>
         <source>Click a node to inspect it.</source>
@@ -21271,8 +21271,8 @@ Faites ensuite glisser le point d’un Prometheus vers un Alertmanager.</transla
         <translation>Chaque exécution redémarre le cluster avec ses fichiers et options actuels. Les pannes, alertes et silences créés dans la fenêtre n&apos;en font pas partie.</translation>
     </message>
     <message>
-        <source>The trial is being recorded. It opens in a few seconds.</source>
-        <translation>L&apos;essai est en cours d&apos;enregistrement. Il s&apos;ouvre dans quelques secondes.</translation>
+        <source>The drill is being recorded. It opens in a few seconds.</source>
+        <translation>Le test de pannes est en cours d&apos;enregistrement. Il s&apos;ouvre dans quelques secondes.</translation>
     </message>
 </context>
 <context>
@@ -21359,12 +21359,12 @@ L&apos;horloge des nœuds indique %1, </translation>
         <translation>Détails</translation>
     </message>
     <message>
-        <source>Show or hide the time line, events, sequence, other runs and figures (F7)</source>
-        <translation>Afficher ou masquer la chronologie, les événements, la séquence, les autres exécutions et les chiffres (F7)</translation>
+        <source>Show or hide the time bar, events, sequence, other runs and figures (F7)</source>
+        <translation>Afficher ou masquer la barre de temps, les événements, la séquence, les autres exécutions et les chiffres (F7)</translation>
     </message>
     <message>
-        <source>Picture or table</source>
-        <translation>Image ou tableau</translation>
+        <source>Diagram or table</source>
+        <translation>Diagramme ou tableau</translation>
     </message>
     <message>
         <source>Time since the lab started. A simulated lab has its own clock.</source>
@@ -21654,8 +21654,8 @@ Les durées se choisissent sur la page « Tous les exercices ».</translation>
         <translation>Depuis un lien</translation>
     </message>
     <message>
-        <source>Story</source>
-        <translation>Récit</translation>
+        <source>Timeline</source>
+        <translation>Chronologie</translation>
     </message>
     <message>
         <source>The cluster returns to its saved state. You lose the changes that you have made since.</source>
@@ -21673,8 +21673,8 @@ Les durées se choisissent sur la page « Tous les exercices ».</translation>
         <translation>Guide</translation>
     </message>
     <message>
-        <source>Picture</source>
-        <translation>Image</translation>
+        <source>Topology</source>
+        <translation>Topologie</translation>
     </message>
 </context>
 <context>
@@ -21704,12 +21704,12 @@ Les durées se choisissent sur la page « Tous les exercices ».</translation>
         <translation>Rien ne quitte cette machine</translation>
     </message>
     <message>
-        <source>%1 is a stand-in, so nothing leaves this machine</source>
-        <translation>%1 est une doublure, donc rien ne quitte cette machine</translation>
+        <source>%1 is a mock, so nothing leaves this machine</source>
+        <translation>%1 est un simulacre, donc rien ne quitte cette machine</translation>
     </message>
     <message>
-        <source>%1 are stand-ins, so nothing leaves this machine</source>
-        <translation>%1 sont des doublures, donc rien ne quitte cette machine</translation>
+        <source>%1 are mocks, so nothing leaves this machine</source>
+        <translation>%1 sont des simulacres, donc rien ne quitte cette machine</translation>
     </message>
     <message>
         <source>gossip %1 packets/s</source>
@@ -22165,8 +22165,8 @@ Firing : alertes actuellement firing dans Prometheus.</translation>
         <translation>&amp;Déclencher une alerte…</translation>
     </message>
     <message>
-        <source>&amp;Picture</source>
-        <translation>&amp;Image</translation>
+        <source>&amp;Topology</source>
+        <translation>&amp;Topologie</translation>
     </message>
     <message>
         <source>&amp;Sequence</source>
@@ -22177,8 +22177,8 @@ Firing : alertes actuellement firing dans Prometheus.</translation>
         <translation>É&amp;vénements</translation>
     </message>
     <message>
-        <source>Picture or &amp;table</source>
-        <translation>Image ou &amp;tableau</translation>
+        <source>Diagram or ta&amp;ble</source>
+        <translation>D&amp;iagramme ou tableau</translation>
     </message>
     <message>
         <source>&amp;Find</source>
@@ -22285,8 +22285,8 @@ Firing : alertes actuellement firing dans Prometheus.</translation>
         <translation>Enregistrer mon &amp;certificat…</translation>
     </message>
     <message>
-        <source>Save the &amp;picture…</source>
-        <translation>Enregistrer l&apos;i&amp;mage…</translation>
+        <source>Save the to&amp;pology as an image…</source>
+        <translation>Enregistrer la topologie comme i&amp;mage…</translation>
     </message>
     <message>
         <source>Open an exercise, a cluster or a recording first.</source>
@@ -22679,8 +22679,8 @@ Firing : alertes actuellement firing dans Prometheus.</translation>
         <translation>Ajouter un nœud : %1</translation>
     </message>
     <message>
-        <source>Click it, or drag it into the picture</source>
-        <translation>Cliquez dessus, ou glissez-le dans l&apos;image</translation>
+        <source>Click it, or drag it into the topology</source>
+        <translation>Cliquez dessus, ou glissez-le dans la topologie</translation>
     </message>
 </context>
 <context>
@@ -22794,8 +22794,8 @@ Firing : alertes actuellement firing dans Prometheus.</translation>
         <translation>Temps écoulé depuis le début de la leçon, et durée prévue</translation>
     </message>
     <message>
-        <source>Show the picture, or two nodes or configurations side by side (S)</source>
-        <translation>Afficher l&apos;image, ou deux nœuds ou configurations côte à côte (S)</translation>
+        <source>Show the topology, or two nodes or configurations side by side (S)</source>
+        <translation>Afficher la topologie, ou deux nœuds ou configurations côte à côte (S)</translation>
     </message>
     <message>
         <source>Replay</source>
@@ -22911,8 +22911,8 @@ Firing : alertes actuellement firing dans Prometheus.</translation>
         <translation>HA Lab ne modifie vos fichiers que si vous le demandez.</translation>
     </message>
     <message>
-        <source>No notification leaves this machine. Stand-ins replace Slack, mail and pagers.</source>
-        <translation>Aucune notification ne quitte cette machine. Des remplaçants remplacent Slack, le courrier et les pagers.</translation>
+        <source>No notification leaves this machine. Mocks replace Slack, mail and pagers.</source>
+        <translation>Aucune notification ne quitte cette machine. Des simulacres remplacent Slack, le courrier et les pagers.</translation>
     </message>
     <message>
         <source>HA Lab lists mistakes that prevent high availability, with file and line.</source>
@@ -23124,8 +23124,8 @@ Firing : alertes actuellement firing dans Prometheus.</translation>
 <context>
     <name>halab::app::PairPage</name>
     <message>
-        <source>Picture of the pair</source>
-        <translation>Image de la paire</translation>
+        <source>Topology of the pair</source>
+        <translation>Topologie de la paire</translation>
     </message>
     <message>
         <source>Back to the lab</source>
@@ -23845,8 +23845,8 @@ Firing : alertes actuellement firing dans Prometheus.</translation>
         <translation>Rapport…</translation>
     </message>
     <message>
-        <source>Picture or table</source>
-        <translation>Image ou tableau</translation>
+        <source>Diagram or table</source>
+        <translation>Diagramme ou tableau</translation>
     </message>
     <message>
         <source>Light or dark</source>
@@ -23885,8 +23885,8 @@ Firing : alertes actuellement firing dans Prometheus.</translation>
         <translation>Choisir une autre exécution du même lab</translation>
     </message>
     <message>
-        <source>Story</source>
-        <translation>Récit</translation>
+        <source>Timeline</source>
+        <translation>Chronologie</translation>
     </message>
     <message>
         <source>Play</source>
@@ -24241,8 +24241,8 @@ Firing : alertes actuellement firing dans Prometheus.</translation>
         <translation>Retour à la classe</translation>
     </message>
     <message>
-        <source>Waiting for the picture…</source>
-        <translation>En attente de l&apos;image…</translation>
+        <source>Waiting for the topology…</source>
+        <translation>En attente de la topologie…</translation>
     </message>
     <message>
         <source>Seat %1, %2</source>
@@ -24848,8 +24848,8 @@ Cliquez pour revoir</translation>
 <context>
     <name>halab::app::StepStoryView</name>
     <message>
-        <source>The story of this step, with one row for each node</source>
-        <translation>Le récit de cette étape, avec une ligne par nœud</translation>
+        <source>The timeline of this step, with one row for each node</source>
+        <translation>La chronologie de cette étape, avec une ligne par nœud</translation>
     </message>
     <message>
         <source>step %1</source>
@@ -24908,8 +24908,8 @@ Cliquez pour revoir</translation>
 <context>
     <name>halab::app::StoryLanes</name>
     <message>
-        <source>Time line</source>
-        <translation>Ligne de temps</translation>
+        <source>Timeline</source>
+        <translation>Chronologie</translation>
     </message>
     <message>
         <source>%1 before the selected mark</source>
@@ -25339,8 +25339,8 @@ Cliquez pour revoir</translation>
 <context>
     <name>halab::app::TimeBar</name>
     <message>
-        <source>Time line of the run</source>
-        <translation>Ligne de temps de l&apos;exécution</translation>
+        <source>Time bar of the run</source>
+        <translation>Barre de temps de l&apos;exécution</translation>
     </message>
     <message>
         <source>%1, live</source>
@@ -25483,8 +25483,8 @@ Cliquez pour revoir</translation>
 <context>
     <name>halab::app::TopologyLegend</name>
     <message>
-        <source>Legend of the picture</source>
-        <translation>Légende de l&apos;image</translation>
+        <source>Legend of the topology</source>
+        <translation>Légende de la topologie</translation>
     </message>
     <message>
         <source>scrape</source>
@@ -25523,8 +25523,8 @@ Cliquez pour revoir</translation>
         <translation>Revoir la dernière action</translation>
     </message>
     <message>
-        <source>The picture shows its effects again. The lab keeps running.</source>
-        <translation>L&apos;image montre à nouveau ses effets. Le lab continue de tourner.</translation>
+        <source>The topology shows its effects again. The lab keeps running.</source>
+        <translation>La topologie montre à nouveau ses effets. Le lab continue de tourner.</translation>
     </message>
     <message>
         <source>resolved</source>
@@ -25535,8 +25535,8 @@ Cliquez pour revoir</translation>
 <context>
     <name>halab::app::TopologyView</name>
     <message>
-        <source>Picture of the cluster</source>
-        <translation>Image du cluster</translation>
+        <source>Topology of the cluster</source>
+        <translation>Topologie du cluster</translation>
     </message>
     <message>
         <source>cut</source>
@@ -25638,8 +25638,8 @@ Cliquez pour couper, rétablir ou ralentir le lien</translation>
         <translation>Ajuster</translation>
     </message>
     <message>
-        <source>Fit the whole picture into view (0)</source>
-        <translation>Afficher toute l&apos;image (0)</translation>
+        <source>Fit the whole topology into view (0)</source>
+        <translation>Afficher toute la topologie (0)</translation>
     </message>
 </context>
 <context>
@@ -25820,8 +25820,8 @@ Cliquez pour couper, rétablir ou ralentir le lien</translation>
         <translation>Temps écoulé depuis le début de l’observation</translation>
     </message>
     <message>
-        <source>Picture or table</source>
-        <translation>Image ou tableau</translation>
+        <source>Diagram or table</source>
+        <translation>Diagramme ou tableau</translation>
     </message>
     <message>
         <source>Light or dark</source>
@@ -25918,8 +25918,8 @@ Cliquez pour couper, rétablir ou ralentir le lien</translation>
         <translation>Réglages</translation>
     </message>
     <message>
-        <source>Show the verdict beside the picture</source>
-        <translation>Afficher le verdict à côté du schéma</translation>
+        <source>Show the verdict beside the topology</source>
+        <translation>Afficher le verdict à côté de la topologie</translation>
     </message>
     <message>
         <source>Select an alert under “Who gets what”, or a receiver, to see its way.</source>
@@ -25972,8 +25972,8 @@ Cliquez pour couper, rétablir ou ralentir le lien</translation>
 <context>
     <name>halab::app::Worlds</name>
     <message>
-        <source>World</source>
-        <translation>Monde</translation>
+        <source>Runtime</source>
+        <translation>Environnement</translation>
     </message>
     <message>
         <source>&amp;Loopback: real sockets, real time</source>

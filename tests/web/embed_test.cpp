@@ -45,7 +45,7 @@ private Q_SLOTS:
         m_blog->evaluate("scrollTo(0, 0)");
         m_blog->clickInOrder({"alertmanager-2", "Inspect", "Silences", "New silence", "Create"});
         QCOMPARE(focusedElementId(), "frame");
-        m_blog->clickInOrder({"Picture", "Continue", "Next step"});
+        m_blog->clickInOrder({"Topology", "Continue", "Next step"});
         QVERIFY(m_blog->waitForWidget("STEP 2"));
         QCOMPARE(m_blog->evaluate("localStorage.length + sessionStorage.length + scrollY").toInt(-1), 0);
         QCOMPARE(m_blog->evaluate("history.length"), entries);

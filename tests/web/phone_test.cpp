@@ -75,17 +75,17 @@ private Q_SLOTS:
 
     void distantTapsAreNotDoubleClick()
     {
-        const auto guideTab = m_page->find("Guide", tappableRoles()), topologyTab = m_page->find("Picture");
+        const auto guideTab = m_page->find("Guide", tappableRoles()), topologyTab = m_page->find("Topology");
         tapAt(guideTab);
         tapAt(topologyTab);
-        QVERIFY(m_page->waitForWidget("Picture of the cluster"));
+        QVERIFY(m_page->waitForWidget("Topology of the cluster"));
     }
 
     /// The app must not call preventDefault() on the zoom shortcuts, or the browser would not zoom. Ctrl+1 is the
     /// control case: the app handles it and does call preventDefault().
     void leavesZoomKeysToBrowser()
     {
-        tap({"Picture"});
+        tap({"Topology"});
         m_page->evaluate("window.keys = []; window.prevented = Event.prototype.preventDefault;"
                          "Event.prototype.preventDefault = function () { keys.push(this.key); prevented.call(this); }");
         for (const char* key : {"-", "0", "+", "=", "1"})
@@ -114,8 +114,8 @@ private Q_SLOTS:
     void showsPauseOnEveryTab()
     {
         tap({"Create"});
-        QVERIFY(m_page->waitForWidget("Picture of the cluster")); // it has the packet
-        for (const char* tab : {"alertmanager-2", "Picture", "Guide"}) {
+        QVERIFY(m_page->waitForWidget("Topology of the cluster")); // it has the packet
+        for (const char* tab : {"alertmanager-2", "Topology", "Guide"}) {
             tap({tab});
             QVERIFY2(
                 m_page->waitForWidget("alertmanager-2 has sent a gossip packet") && m_page->waitForWidget("Continue"),

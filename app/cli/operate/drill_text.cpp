@@ -78,7 +78,8 @@ std::string formatCause(const verdict::RootCause& cause)
 std::string formatReplayCommand(const DrillOutput& output, std::size_t finding)
 {
     const auto from = formatRoundedClock(output.result.report.findings[finding].storyStart);
-    return "halab " + escapeLineForDisplay(output.recordingPaths.at(finding)) + " (the story begins at " + from + ")";
+    return "halab " + escapeLineForDisplay(output.recordingPaths.at(finding)) + " (the timeline begins at " + from +
+        ")";
 }
 
 std::string formatRecordingLine(const DrillOutput& output, std::size_t finding)

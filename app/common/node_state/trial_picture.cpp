@@ -39,7 +39,7 @@ Result<TrialPicture> makeTrialPicture(std::string_view recording, const lab::Gui
     auto state = history.at(snapshot, guide.steps.at(std::size_t(step)).topologyOptions);
     state.isOfCopy = true;
     return TrialPicture{.banner = formatText(
-                            I18n::tr("You see a simulated copy of your cluster, in the trial “%1”."), {run->lab.title}),
+                            I18n::tr("You see a simulated copy of your cluster, in the drill “%1”."), {run->lab.title}),
         .snapshot = std::make_shared<const lab::Snapshot>(std::move(snapshot)),
         .state = std::move(state),
         .events = std::make_shared<const std::vector<Event>>(std::move(events))};

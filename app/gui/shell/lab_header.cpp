@@ -137,7 +137,7 @@ void LabHeader::setUpDetailsButton()
 {
     m_details->setObjectName(QStringLiteral("details"));
     m_details->setText(tr("Details"));
-    m_details->setToolTip(tr("Show or hide the time line, events, sequence, other runs and figures (F7)"));
+    m_details->setToolTip(tr("Show or hide the time bar, events, sequence, other runs and figures (F7)"));
     m_details->setCheckable(true);
     m_details->setFocusPolicy(Qt::StrongFocus);
     connect(m_details, &QToolButton::clicked, this, &LabHeader::detailsRequested);
@@ -217,7 +217,7 @@ void LabHeader::fillMoreMenu()
     menu->clear();
     const auto& color = Theme::instance().colors().text;
     menu->addAction(tr("Start over"), this, &LabHeader::resetRequested)->setIcon(symbolIcon(Symbol::Reset, color));
-    menu->addAction(tr("Picture or table"), this, &LabHeader::tableToggleRequested)
+    menu->addAction(tr("Diagram or table"), this, &LabHeader::tableToggleRequested)
         ->setIcon(symbolIcon(Symbol::Table, color));
     menu->addAction(tr("Export for real servers"), this, &LabHeader::exportRequested)
         ->setIcon(symbolIcon(Symbol::Folder, color));

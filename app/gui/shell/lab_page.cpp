@@ -284,7 +284,7 @@ void LabPage::connectStory()
 {
     // Behind a design's routes and a step's evidence.
     bottomPane()->addPage({.id = QStringLiteral("story"),
-                              .title = tr("Story"),
+                              .title = tr("Timeline"),
                               .page = m_story,
                               .tools = m_story->tools(),
                               .isOverview = true},

@@ -24,8 +24,8 @@ QString standInsText(const lab::Snapshot& snapshot)
     if (standIns.isEmpty())
         return LabStatus::tr("Nothing leaves this machine");
     return standIns.size() == 1
-        ? LabStatus::tr("%1 is a stand-in, so nothing leaves this machine").arg(standIns.front())
-        : LabStatus::tr("%1 are stand-ins, so nothing leaves this machine").arg(standIns.join(QStringLiteral(", ")));
+        ? LabStatus::tr("%1 is a mock, so nothing leaves this machine").arg(standIns.front())
+        : LabStatus::tr("%1 are mocks, so nothing leaves this machine").arg(standIns.join(QStringLiteral(", ")));
 }
 
 /// The number of running nodes of one kind, and their total.

@@ -43,7 +43,7 @@ Result<exports::ExportResult> exportWithDiagram(
             ")\n\nHA Lab drew this from the exported files. The receivers and targets in it stand for yours." +
             (exports::platformTraitsOf(target).isKubernetes ? " The scheduler may choose other machines.\n" : "\n");
     } else {
-        out->runbook.picture = "There is no picture, because HA Lab cannot run these files yet: " +
+        out->runbook.picture = "There is no diagram, because HA Lab cannot run these files yet: " +
             exports::escapeMarkdownLine(diagram.error().toString()) + "\n";
     }
     exports::writeExportDocuments(*out);

@@ -326,8 +326,7 @@ std::string expandUrlVariables(std::string text, ClusterNotes& notes)
                                              : host;
         text.replace(dollar, end + 1 - dollar, value);
         notes.emplace_back(formatText(
-            I18n::tr("The variable %1 in the address of a receiver has no value here. It leads to a stand-in."),
-            {name}));
+            I18n::tr("The variable %1 in the address of a receiver has no value here. It leads to a mock."), {name}));
         --at; // The URL may contain another variable.
     }
     return text;

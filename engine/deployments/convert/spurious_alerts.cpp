@@ -164,7 +164,7 @@ void addExpectedSeries(const deploy::Deployment& deployment, std::vector<lab::No
         if (node.kind == lab::NodeKind::Target)
             setFlag(node, "series", {series.begin(), series.end()});
     notes.emplace_back(formatText(
-        I18n::tr("Each stand-in for a target has the series whose absence these alerts report, with the value 1: %1."),
+        I18n::tr("Each mock of a target has the series whose absence these alerts report, with the value 1: %1."),
         {joinAbbreviated(alerts)}));
 }
 

@@ -90,18 +90,17 @@ std::vector<lab::NodeSpec> makeReceiverStandIns(const std::vector<lab::Notificat
             out.back().plays = isShared ? std::to_string(hosts.size() - dedicatedCount) + " other services" : host;
             const std::vector<std::string> sharedHosts(
                 hosts.begin() + static_cast<std::ptrdiff_t>(dedicatedCount), hosts.end());
-            notes.emplace_back(
-                formatText(I18n::tr("%1 stands in for %2. It accepts everything, and nothing leaves this "
-                                    "machine."),
-                    {isShared ? out.back().name : standInTitle(out.back().name, receivers),
-                        isShared ? joined(sharedHosts) : host}),
+            notes.emplace_back(formatText(I18n::tr("%1 is a mock of %2. It accepts everything, and nothing leaves this "
+                                                   "machine."),
+                                   {isShared ? out.back().name : standInTitle(out.back().name, receivers),
+                                       isShared ? joined(sharedHosts) : host}),
                 ClusterNote::Kind::AcceptingStandIn, out.back().name);
         }
         lab::addServiceAlias(out[std::min(hostIndex, dedicatedCount)], service);
         skipsTls = skipsTls || service.endpoint.port == 443 || service.isMail();
     }
     if (skipsTls)
-        notes.emplace_back(I18n::tr("Stand-ins have no certificates, so nodes connect to them without TLS."));
+        notes.emplace_back(I18n::tr("Mocks have no certificates, so nodes connect to them without TLS."));
     return out;
 }
 
@@ -140,8 +139,8 @@ std::vector<lab::NodeSpec> makeTargetStandIns(
 std::string describeStandIn(const lab::NodeSpec& node)
 {
     return formatText(node.kind == NodeKind::Target
-            ? I18n::tr("%1 stands in for %2. It answers scrapes, without the real metrics.")
-            : I18n::tr("%1 stands in for %2. It accepts everything, and nothing leaves this machine."),
+            ? I18n::tr("%1 is a mock of %2. It answers scrapes, without the real metrics.")
+            : I18n::tr("%1 is a mock of %2. It accepts everything, and nothing leaves this machine."),
         {node.name, node.plays});
 }
 

@@ -195,8 +195,7 @@ std::vector<DrillDoubt> findDoubts(const deploy::Deployment& deployment, const s
 DrillDoubt makeStandInRulesDoubt(const deploy::Deployment& deployment)
 {
     const bool hasChartRules = std::ranges::count(deployment.gaps, "defaultRules", &deploy::Gap::key) > 0;
-    return {
-        .text = I18n::tr("No alerting rule was read that the drill can fire. It uses a stand-in alert for each route."),
+    return {.text = I18n::tr("No alerting rule was read that the drill can fire. It uses a mock alert for each route."),
         .promises = promisesAffectedBy(AlertingImpact::Delivery),
         .missingInput = hasChartRules ? I18n::tr("the rules of the chart, which --render reads")
                                       : I18n::tr("a file with your alerting rules")};

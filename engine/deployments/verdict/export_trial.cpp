@@ -48,7 +48,7 @@ Result<DrillInput> makeTrialInput(const exports::ExportResult& exported)
             "This assumes that you send the heartbeat to a service outside your machines. Its URL is still missing."));
     if (!plan.brokenAddresses.empty())
         input->cluster.caveats.push_back(
-            formatText(I18n::tr("Stand-ins answered at these addresses, where nothing will answer for real: %1."),
+            formatText(I18n::tr("Mocks answered at these addresses, where nothing will answer for real: %1."),
                 {joined(plan.brokenAddresses)}));
     return input;
 }

@@ -155,7 +155,7 @@ void supplyConfigurations(deploy::Deployment& deployment, std::vector<std::strin
                                                         "the example file of its image."));
         } else if (isAlertmanager && !areAnyRoutesKnown) { // stand-in routes would differ from those of its peers
             caveats.push_back(I18n::tr("The configuration of Alertmanager was not read. The drill sends all alerts to "
-                                       "a stand-in, with the default intervals."));
+                                       "a mock, with the default intervals."));
             convert::setConfiguration(server,
                 deploy::makeDocument(
                     "{route: {receiver: stand-in, group_by: [alertname]}, receivers: [{name: stand-in, "
@@ -164,7 +164,7 @@ void supplyConfigurations(deploy::Deployment& deployment, std::vector<std::strin
             // The real routes decide whether a heartbeat or a meta-alert reaches anybody.
             server.gaps.push_back({.aspect = deploy::ServerAspect::Rules,
                 .location = server.location,
-                .text = I18n::tr("The routes are stand-ins.")});
+                .text = I18n::tr("The routes are mocks.")});
         }
     }
     deploy::readSetups(deployment);
@@ -182,8 +182,7 @@ void supplyReceivers(deploy::Deployment& deployment, std::vector<std::string>& c
         if (server.alertmanager)
             convert::editConfiguration(server, [&](yaml::Node& root) { addStandInWebhooks(root, names); });
     caveats.push_back(formatText(
-        I18n::tr(
-            "No receiver has an integration, so these files notify nobody. The drill adds a stand-in webhook to: %1."),
+        I18n::tr("No receiver has an integration, so these files notify nobody. The drill adds a mock webhook to: %1."),
         {joined(names)}));
     deploy::readSetups(deployment);
 }

@@ -222,7 +222,7 @@ void removeIdleWork(const ServerInventory::Prometheus& server, const std::vector
     const auto idleRules = findIdleRules(server);
     if (idleRules.size() >= idleRulesMin) {
         removeRules(scenario.cluster, server, [&](const std::string& name) { return idleRules.contains(name); });
-        appendUnique(scenario.assumptions, I18n::tr("Rules whose metrics no stand-in exports are not evaluated."));
+        appendUnique(scenario.assumptions, I18n::tr("Rules whose metrics no mock exports are not evaluated."));
     }
     if (dropIdleTargets(scenario, server, idleRules, rules))
         appendUnique(scenario.assumptions,

@@ -45,7 +45,7 @@ private Q_SLOTS:
     {
         halab::test::ScriptPlayer player;
         const auto shown = playAll(player, {"open fewest-lines", "click play", "wait 10", "pictures trials"});
-        QVERIFY2(shown.contains("prometheus-2 is killed") && shown.contains("Failed trials"), qPrintable(shown));
+        QVERIFY2(shown.contains("prometheus-2 is killed") && shown.contains("Failed drills"), qPrintable(shown));
         findShown<QAbstractButton>("watchTrial:1")->click();
         QVERIFY(halab::test::waitFor([] { return findShown<halab::app::RecordingPage>() != nullptr; }));
     }
@@ -60,7 +60,7 @@ private Q_SLOTS:
                 "do {config.set: {node: kubernetes, file: /manifests/prometheus.yaml, path: "
                 "spec.template.spec.containers.0.readinessProbe.initialDelaySeconds, value: 14}}",
                 "do {reload: kubernetes}", "wait 35", "click play", "wait 45", "pictures scripted-trials"});
-        QVERIFY2(shown.contains("Failed trials: 1 of 2"), qPrintable(shown));
+        QVERIFY2(shown.contains("Failed drills: 1 of 2"), qPrintable(shown));
         findShown<QAbstractButton>("watchTrial:0")->click();
         QVERIFY(halab::test::waitFor([] { return findShown<halab::app::RecordingPage>() != nullptr; }));
         (void)player.play("pictures scripted-trial-replay");

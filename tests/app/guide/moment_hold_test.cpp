@@ -94,7 +94,7 @@ private Q_SLOTS:
         const auto showsCopy = [&] { return !view.cardRect("alertmanager-3").isNull(); };
         QVERIFY(student.waitFor(showsCopy));
         QCOMPARE(view.state().cards.at("webhook").phone->firingCount, 3);
-        QVERIFY(lab.page().findChild<CaptionStrip*>()->sentence().contains("copy of your cluster, in the trial “All"));
+        QVERIFY(lab.page().findChild<CaptionStrip*>()->sentence().contains("copy of your cluster, in the drill “All"));
         const auto stories = lab.page().findChild<StepStoryPanel*>()->findChildren<StepStoryView*>();
         QVERIFY(stories.size() == 2 && !stories.first()->isVisible() && !view.offersWhy());
         QCOMPARE(stories.last()->shownUntil(), view.snapshot()->now);

@@ -170,7 +170,7 @@ private Q_SLOTS:
 
         QVERIFY2(student.getsSolvedUpTo(QStringLiteral("trial")), student.story());
         auto* button = student.find<QPushButton>(QStringLiteral("play"));
-        QVERIFY(button && button->text() == u"Start the trial");
+        QVERIFY(button && button->text() == u"Start the drill");
         student.click(button);
         const auto passedRounds = [&] {
             const auto& rounds = student.snapshot()->guide.steps[3].rounds;

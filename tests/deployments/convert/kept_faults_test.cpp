@@ -404,7 +404,7 @@ private Q_SLOTS:
             "${BELL:-https://bell.example/ring}\n")));
         cluster.runFor(2min);
         QVERIFY2(cluster.notificationCount("Watchdog") == 1, cluster.labYaml());
-        QVERIFY2(cluster.hasNote("variable BELL") && cluster.hasNote("stands in for bell.example"), cluster.labYaml());
+        QVERIFY2(cluster.hasNote("variable BELL") && cluster.hasNote("is a mock of bell.example"), cluster.labYaml());
     }
 
     void appliesAlertmanagerConfigResource()

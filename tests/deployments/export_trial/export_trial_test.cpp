@@ -117,7 +117,7 @@ private Q_SLOTS:
         auto exported = trial_cases::exportSamplePair(qPrintable(target));
         trial_cases::replaceInExport(exported, before.toStdString(), after.toStdString());
         exported = verdict::runExportTrial(std::move(exported));
-        const auto trial = QString::fromStdString(reportOf(exported)).section("## The trial", 1);
+        const auto trial = QString::fromStdString(reportOf(exported)).section("## The drill", 1);
         QVERIFY2(exported.verdict->tone != Tone::Good && trial.contains(expectedText), qPrintable(trial));
     }
 

@@ -234,7 +234,7 @@ private Q_SLOTS:
         addRow("[{restart: hook}]",
             "[{drill: {trials: [{title: T, do: [{play: {}}], anchor: {kind: fault}, checks: [{id: a, event: {kind: "
             "fault}}]}]}}]",
-            "a trial cannot contain");
+            "an entry of “trials” cannot contain");
         addRow("node: {name: goal, state: stopped}", "drill: failed", "write “drill: passed”");
     }
 

@@ -245,7 +245,7 @@ void InspectorPanel::showSubject()
     showMessage(isGuest && isWatched ? tr("HA Lab does not ask this server. It only knows it from the other servers.")
             : isGuest ? tr("This Alertmanager is not part of the lab. It joined by gossip and shares silences and the "
                            "notification log with its peers. Stop it where you started it.")
-                      : tr("Click a node in the picture to inspect it."));
+                      : tr("Click a node in the topology to inspect it."));
 }
 
 void InspectorPanel::resizeEvent(QResizeEvent* event)

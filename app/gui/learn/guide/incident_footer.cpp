@@ -72,7 +72,7 @@ void IncidentFooter::showPager(const lab::IncidentReport& report)
     if (!latest)
         return m_pager->showOutage(tr("The pager during the outage"), report.firstOutage, false);
     const auto caption = isZero(latest->start) ? tr("The outage is about to begin")
-        : latest->isOver                       ? tr("The pager during your try")
+        : latest->isOver                       ? tr("The pager during your drill")
                                                : tr("Outage: %1 s").arg(int(seconds(latest->length)));
     m_pager->showOutage(caption, *latest, pageCount > 0);
 }

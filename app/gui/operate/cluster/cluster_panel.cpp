@@ -228,8 +228,8 @@ void ClusterPanel::showSnapshot(const lab::SnapshotPtr& snapshot)
 void ClusterPanel::setRunsFaster(bool runsFaster)
 {
     m_timingNote->setText(runsFaster
-            ? tr("The picture runs with short intervals. The verdict and the export do not use them.")
-            : tr("The picture runs with the intervals of its files, so an alert can take minutes."));
+            ? tr("The lab runs with short intervals. The verdict and the export do not use them.")
+            : tr("The lab runs with the intervals of its files, so an alert can take minutes."));
 }
 
 void ClusterPanel::scheduleLint()

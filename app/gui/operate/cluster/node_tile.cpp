@@ -18,7 +18,7 @@ NodeTile::NodeTile(lab::NodeKind kind, QWidget* parent)
 {
     setObjectName(QStringLiteral("add:") + QString::fromUtf8(lab::kindOf(kind).keyword));
     setAccessibleName(tr("Add a node: %1").arg(nodeKindLabel(kind)));
-    setToolTip(accessibleName() + u'\n' + tr("Click it, or drag it into the picture"));
+    setToolTip(accessibleName() + u'\n' + tr("Click it, or drag it into the topology"));
     TouchGestures::disableDragScrolling(*this);
     connect(this, &QToolButton::clicked, this, [this] { Q_EMIT addRequested(m_kind, {}); });
 }

@@ -93,7 +93,7 @@ QWidget* OpenCard::makeAssurances()
     column->setContentsMargins(0, 0, 0, 0);
     column->setSpacing(6);
     for (const auto& text : {tr("HA Lab changes your files only when you tell it to."),
-             tr("No notification leaves this machine. Stand-ins replace Slack, mail and pagers."),
+             tr("No notification leaves this machine. Mocks replace Slack, mail and pagers."),
              tr("HA Lab lists mistakes that prevent high availability, with file and line.")}) {
         auto* row = new QHBoxLayout;
         row->setSpacing(10);

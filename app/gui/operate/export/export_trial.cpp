@@ -11,7 +11,7 @@ ExportTrial::ExportTrial(QWidget* parent)
 {
     constexpr auto startDelay = std::chrono::milliseconds{400};
     setObjectName(QStringLiteral("exportTrial"));
-    setAccessibleName(tr("Progress of the trial"));
+    setAccessibleName(tr("Progress of the drill"));
     setTextVisible(false);
     hide();
     m_startTimer.setSingleShot(true);

@@ -135,7 +135,7 @@ PairPage::PairPage(QWidget* parent)
     column->setContentsMargins(0, 0, 0, 0);
     column->setSpacing(0);
     column->addWidget(makeTopBar());
-    m_picture->setAccessibleName(tr("Picture of the pair"));
+    m_picture->setAccessibleName(tr("Topology of the pair"));
     m_fileList = new WrapLabel(this);
     m_fileList->setContentsMargins(18, 8, 14, 8);
     auto* changes = new QVBoxLayout;

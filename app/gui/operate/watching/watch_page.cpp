@@ -78,7 +78,7 @@ void WatchPage::buildHeader()
     m_header->clock()->setObjectName(QStringLiteral("watchClock"));
     m_header->clock()->setAccessibleName(tr("Time since you started to watch"));
     m_header->clock()->setToolTip(m_header->clock()->accessibleName());
-    auto* table = m_header->addButton("watchTable", Symbol::Table, tr("Picture or table"), QStringLiteral("Ctrl+L"));
+    auto* table = m_header->addButton("watchTable", Symbol::Table, tr("Diagram or table"), QStringLiteral("Ctrl+L"));
     auto* theme = m_header->addButton("watchTheme", Symbol::Theme, tr("Light or dark"), QStringLiteral("Ctrl+T"));
     auto* row = m_header->row();
     row->addWidget(back);

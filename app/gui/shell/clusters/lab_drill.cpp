@@ -59,7 +59,7 @@ void LabDrill::watch(const std::function<lab::RecordingSteps()>& begin, const dr
         if (m_pages.isInLab())
             openFindingRecording(recording, finding, cause);
     });
-    Q_EMIT m_controller.notice(tr("The trial is being recorded. It opens in a few seconds."));
+    Q_EMIT m_controller.notice(tr("The drill is being recorded. It opens in a few seconds."));
     m_trialRecorder->record(begin);
 }
 

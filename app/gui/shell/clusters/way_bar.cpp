@@ -30,7 +30,7 @@ WayBar::WayBar(QWidget* parent)
     m_title->setProperty("role", "title");
     m_labels->setProperty("role", "muted");
     m_sentence->setAlignment(Qt::AlignTop | Qt::AlignLeft);
-    m_verdictButton->setToolTip(tr("Show the verdict beside the picture"));
+    m_verdictButton->setToolTip(tr("Show the verdict beside the topology"));
     auto* card = new QFrame(this);
     card->setProperty("card", "true");
     auto *heading = new QHBoxLayout, *row = new QHBoxLayout(card);

@@ -110,7 +110,8 @@ void MainMenu::fillFileMenu(QMenu& menu)
     menu.addAction(tr("Open a &recording…"), platformKeys(Qt::CTRL | Qt::ALT | Qt::Key_O), &runs, &RunFiles::choose);
     menu.addAction(tr("Save a re&cording…"), platformKeys(Qt::CTRL | Qt::ALT | Qt::Key_S), &runs, &RunFiles::save);
     menu.addAction(tr("Save a repor&t…"), platformKeys(Qt::CTRL | Qt::ALT | Qt::Key_R), &runs, &RunFiles::report);
-    auto* picture = menu.addMenu(tr("Save the &picture…")); // a browser has no dialog that could ask for the format
+    auto* picture =
+        menu.addMenu(tr("Save the to&pology as an image…")); // a browser has no dialog that could ask for the format
     for (const auto& format : {QStringLiteral("SVG"), QStringLiteral("PNG")})
         picture->addAction(sanitizeLabel(format), this, [this, format] {
             // Works for a lab, a recording or a watched cluster.
@@ -184,7 +185,7 @@ void MainMenu::fillViewMenu(QMenu& menu)
     const auto pageOpener = [this](const char* id) {
         return onlyInLab([id](LabPage& lab) { lab.showPage(QString::fromLatin1(id)); });
     };
-    menu.addAction(tr("&Picture"), platformKeys(Qt::CTRL | Qt::Key_1), this, pageOpener("picture"));
+    menu.addAction(tr("&Topology"), platformKeys(Qt::CTRL | Qt::Key_1), this, pageOpener("picture"));
     menu.addAction(tr("Selected &node"), platformKeys(Qt::CTRL | Qt::Key_2), this, pageOpener("node"));
     menu.addAction(tr("&Sequence"), platformKeys(Qt::CTRL | Qt::Key_3), this, pageOpener("sequence"));
     menu.addAction(tr("&Events"), platformKeys(Qt::CTRL | Qt::Key_4), this, pageOpener("events"));
@@ -197,7 +198,7 @@ void MainMenu::fillViewMenu(QMenu& menu)
         }));
     m_exerciseActions << menu.addAction(tr("Deta&ils"), platformKeys(Qt::Key_F7), this,
         onlyInLab([](LabPage& lab) { lab.setDetails(!lab.hasDetails()); }));
-    menu.addAction(tr("Picture or &table"), platformKeys(Qt::CTRL | Qt::Key_L), this, &MainMenu::toggleTable);
+    menu.addAction(tr("Diagram or ta&ble"), platformKeys(Qt::CTRL | Qt::Key_L), this, &MainMenu::toggleTable);
     menu.addAction(tr("&Find"), platformKeys(Qt::CTRL | Qt::Key_F), this, &MainMenu::find);
     menu.addAction(
         tr("Next p&ane"), platformKeys(Qt::Key_F6), this, onlyInLab([](LabPage& lab) { lab.cyclePanes(1); }));

@@ -134,7 +134,7 @@ QFrame* NotesView::makeProjectorPreview()
     m_contentSelector = new ComboBox(card);
     m_contentSelector->setObjectName(QStringLiteral("projectorShows"));
     m_contentSelector->setAccessibleName(tr("What the projector shows"));
-    m_contentSelector->setToolTip(tr("Show the picture, or two nodes or configurations side by side (S)"));
+    m_contentSelector->setToolTip(tr("Show the topology, or two nodes or configurations side by side (S)"));
     m_contentSelector->setSizeAdjustPolicy(QComboBox::AdjustToMinimumContentsLengthWithIcon);
     m_contentSelector->setMinimumContentsLength(22);
     m_contentSelector->addItem(tr("What belongs to the scene"));

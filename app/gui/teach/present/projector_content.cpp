@@ -154,8 +154,8 @@ QList<ProjectorContent> projectorContentChoices(const lab::Snapshot& snapshot)
 QString projectorContentTitle(const ProjectorContent& content)
 {
     if (content.overview != ProjectorContent::Overview::None)
-        return content.overview == ProjectorContent::Overview::Topology ? PairText::tr("The picture")
-                                                                        : PairText::tr("The story of this step");
+        return content.overview == ProjectorContent::Overview::Topology ? PairText::tr("The topology")
+                                                                        : PairText::tr("The timeline of this step");
     const auto both = PairText::tr("%1 and %2").arg(content.left, content.right);
     return content.comparesConfigurations ? PairText::tr("Configuration: %1").arg(both) : both;
 }

@@ -75,7 +75,7 @@ QString describeAvailableActions(const lab::GuideView& guide)
             out << ContextHelpText::tr("The guide has the button “%1”.").arg(sanitizeLine(step->playButtonText));
     }
     out << ContextHelpText::tr(
-        "F6 goes to the next pane. In the picture, the arrow keys select a node and M opens its menu.");
+        "F6 goes to the next pane. In the topology, the arrow keys select a node and M opens its menu.");
     return out.join(u'\n');
 }
 

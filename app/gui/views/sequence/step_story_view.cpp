@@ -21,7 +21,7 @@ StepStoryView::StepStoryView(const lab::StoryBuilder& reader, QWidget* parent)
     , m_reader(reader)
 {
     setObjectName(QStringLiteral("stepStoryView"));
-    setAccessibleName(tr("The story of this step, with one row for each node"));
+    setAccessibleName(tr("The timeline of this step, with one row for each node"));
     const auto keepScrollPosition = [this] { m_newestEventAtScroll = m_newestEvent; };
     connect(verticalScrollBar(), &QScrollBar::actionTriggered, this, keepScrollPosition);
     connect(this, &LaneView::itemSelected, this, keepScrollPosition);

@@ -16,7 +16,7 @@ StoryLanes::StoryLanes(QWidget* parent)
     , m_zoomBand(new QRubberBand(QRubberBand::Rectangle, viewport()))
 {
     setObjectName(QStringLiteral("storyLanes"));
-    setAccessibleName(tr("Time line"));
+    setAccessibleName(tr("Timeline"));
     setVerticalScrollBarPolicy(Qt::ScrollBarAlwaysOff); // the page scrolls instead
     connect(this, &LaneView::itemSelected, this, [this] { Q_EMIT selectedMomentChanged(selectedMoment()); });
     connect(this, &LaneView::laidOut, this,

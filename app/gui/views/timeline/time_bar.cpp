@@ -68,7 +68,7 @@ TimeBar::TimeBar(Playhead& playhead, QWidget* parent)
     TouchGestures::disableDragScrolling(*this);
     setMouseTracking(true);
     setCursor(Qt::PointingHandCursor);
-    setAccessibleName(tr("Time line of the run"));
+    setAccessibleName(tr("Time bar of the run"));
     m_announceTimer->setSingleShot(true);
     m_announceTimer->setInterval(announceAfterMs);
     connect(m_announceTimer, &QTimer::timeout, this, [this] {

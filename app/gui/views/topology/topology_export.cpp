@@ -47,7 +47,7 @@ Result<std::string> renderPng(const QSizeF& size, const std::function<void(QPain
     QBuffer buffer;
     if (!image.save(&buffer, "PNG"))
         return fail(ErrorKind::InvalidInput,
-            TopologyExportText::tr("The picture is too large for PNG. Save it as SVG.").toStdString());
+            TopologyExportText::tr("The image is too large for PNG. Save it as SVG.").toStdString());
     return buffer.data().toStdString();
 }
 
@@ -63,7 +63,7 @@ Status writeTopologyImage(TopologyView& view, const QString& path)
 {
     const auto snapshot = view.snapshot();
     if (!snapshot)
-        return fail(ErrorKind::InvalidInput, TopologyExportText::tr("There is no picture yet.").toStdString());
+        return fail(ErrorKind::InvalidInput, TopologyExportText::tr("There is no topology yet.").toStdString());
     if (path.endsWith(QStringLiteral(".svg"), Qt::CaseInsensitive))
         return writeOutputFile(path.toStdString(), OutputKind::Svg,
             lab::picture::renderSvg(
@@ -96,7 +96,7 @@ Status writeDesignImage(const lab::Exercise& design, const QString& path)
 
 void saveImageAs(QWidget& parent, const QString& format, const std::function<Status(const QString& path)>& write)
 {
-    const FileDialogOptions dialogOptions{.title = TopologyExportText::tr("Save the picture"),
+    const FileDialogOptions dialogOptions{.title = TopologyExportText::tr("Save the topology as an image"),
         .filters = QStringLiteral("%1 (*.%2)").arg(format, format.toLower()),
         .initialPath = QStringLiteral("cluster.") + format.toLower()};
     chooseNewFile(&parent, dialogOptions, [&parent, write](const QString& path) {

@@ -18,12 +18,12 @@ TopologyLegend::TopologyLegend(const TopologyView& topologyView, QWidget* parent
     , m_replayButton(new QToolButton(this))
 {
     setObjectName(QStringLiteral("legend"));
-    setAccessibleName(tr("Legend of the picture"));
+    setAccessibleName(tr("Legend of the topology"));
     setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Fixed);
     setMinimumSize(1, 1); // must not prevent the window from shrinking
     m_replayButton->setObjectName(QStringLiteral("replaySeconds"));
     m_replayButton->setText(tr("Replay the last action"));
-    m_replayButton->setToolTip(tr("The picture shows its effects again. The lab keeps running."));
+    m_replayButton->setToolTip(tr("The topology shows its effects again. The lab keeps running."));
     m_replayButton->setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
     m_replayButton->setProperty("kind", "bare");
     m_replayButton->setFocusPolicy(Qt::StrongFocus);

@@ -61,7 +61,7 @@ TopologyView::TopologyView(QWidget* parent)
     setMouseTracking(true);
     setAttribute(Qt::WA_OpaquePaintEvent);
     installTopologyAccessible();
-    setAccessibleName(tr("Picture of the cluster"));
+    setAccessibleName(tr("Topology of the cluster"));
     // not in the initializer list: creating its widgets calls event(), which reads the pointer
     m_viewport = new TopologyViewport(*this);
     connect(m_viewport, &TopologyViewport::fitted, this, &TopologyView::layOut);

@@ -47,7 +47,7 @@ TopologyViewport::TopologyViewport(QWidget& view)
     row->setSpacing(4);
     addButton("pictureSmaller", QStringLiteral("−"), tr("Zoom out (−)"), 1 / zoomStep);
     addButton("pictureLarger", QStringLiteral("+"), tr("Zoom in (+)"), zoomStep);
-    addButton("pictureFit", tr("Fit"), tr("Fit the whole picture into view (0)"), 0);
+    addButton("pictureFit", tr("Fit"), tr("Fit the whole topology into view (0)"), 0);
     m_zoomButtons->setCursor(Qt::ArrowCursor);
     m_zoomButtons->hide();
     TouchGestures::enablePinchZoom(view);

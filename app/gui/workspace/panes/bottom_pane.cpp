@@ -20,7 +20,7 @@ BottomPane::BottomPane(QWidget* parent)
     : QFrame(parent)
 {
     setObjectName(QStringLiteral("bottomPane"));
-    setAccessibleName(tr("Pages below the picture"));
+    setAccessibleName(tr("Pages below the topology"));
     m_column = new QVBoxLayout(this);
     m_column->setContentsMargins(0, 0, 0, 0);
     m_column->setSpacing(0);

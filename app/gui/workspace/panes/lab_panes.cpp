@@ -185,7 +185,7 @@ void LabPanes::fillTabs()
     QList<TabStrip::Tab> tabs;
     if (m_collapseLevel == CollapseLevel::Everything)
         tabs.append({QStringLiteral("guide"), m_guideTitle});
-    tabs.append({QStringLiteral("picture"), tr("Picture")});
+    tabs.append({QStringLiteral("picture"), tr("Topology")});
     m_tabs->updateTabs(tabs + m_bottomPane->visibleTabs());
 }
 

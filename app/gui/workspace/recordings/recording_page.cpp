@@ -80,7 +80,7 @@ RecordingPage::RecordingPage(QWidget* parent)
     rewind->setDefaultDisplay({.phone = true});
     m_story = new StepStoryPanel(this);
     m_story->tools()->hide();
-    m_panes->bottomPane()->addPage({.id = QStringLiteral("story"), .title = tr("Story"), .page = m_story}, 1);
+    m_panes->bottomPane()->addPage({.id = QStringLiteral("story"), .title = tr("Timeline"), .page = m_story}, 1);
     m_panes->showOverview();
     connect(m_story, &StepStoryPanel::eventRequested, rewind, &RewindController::goToEvent);
     connect(
@@ -120,7 +120,7 @@ void RecordingPage::buildHeader()
     report->setToolTip(tr("Save a report of this run as PDF or HTML"));
     report->setProperty("kind", "primary");
     auto* table =
-        m_header->addButton("recordingTable", Symbol::Table, tr("Picture or table"), QStringLiteral("Ctrl+L"));
+        m_header->addButton("recordingTable", Symbol::Table, tr("Diagram or table"), QStringLiteral("Ctrl+L"));
     auto* theme = m_header->addButton("recordingTheme", Symbol::Theme, tr("Light or dark"), QStringLiteral("Ctrl+T"));
     m_playButton = new QPushButton(tr("Play"), m_header);
     m_playButton->setObjectName(QStringLiteral("playRecording"));

@@ -84,7 +84,7 @@ Worlds::Worlds(LabController& controller, QToolButton* badge)
     : QObject(badge)
     , m_controller(controller)
     , m_badge(badge)
-    , m_menu(new QMenu(tr("World"), badge))
+    , m_menu(new QMenu(tr("Runtime"), badge))
 {
     m_menu->setObjectName(QStringLiteral("worlds"));
     m_menu->setToolTipsVisible(true);

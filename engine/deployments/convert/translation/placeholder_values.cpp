@@ -118,9 +118,8 @@ std::vector<std::string> fillPlaceholderValues(deploy::Deployment& deployment)
         if (keys.empty())
             continue;
         server = std::move(filled);
-        out.push_back(
-            formatText(I18n::tr("%1 does not work until these are filled in: %2. HA Lab uses stand-in values."),
-                {deploy::configurationFile(server)->document.location.file, joined(keys)}));
+        out.push_back(formatText(I18n::tr("%1 does not work until these are filled in: %2. HA Lab uses mock values."),
+            {deploy::configurationFile(server)->document.location.file, joined(keys)}));
     }
     if (!out.empty())
         deploy::readSetups(deployment);

@@ -159,7 +159,7 @@ bool DeploymentTranslator::addBalancer(const deploy::DeployedServer& from, const
             balancer.arguments.push_back("--target=" + node->name + ":" + std::to_string(node->webPort));
     lab::addNodeAlias(balancer, lab::formatNodeAlias(balancer, endpointOf(address.value), balancer.webPort));
     m_notes.emplace_back(
-        formatText(I18n::tr("%1 stands in for the load balancer at %2."), {balancer.name, address.value}));
+        formatText(I18n::tr("%1 is a mock of the load balancer at %2."), {balancer.name, address.value}));
     m_nodes.push_back(std::move(balancer));
     return true;
 }

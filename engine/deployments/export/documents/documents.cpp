@@ -156,13 +156,13 @@ std::string renderReadme(const ExportResult& exported)
     return out +
         markdownSection("What was tried", {},
             runbook.releases +
-                "\n[REPORT.md](REPORT.md) has the trial of this export, and its differences from the input.\n");
+                "\n[REPORT.md](REPORT.md) has the drill results of this export, and its differences from the input.\n");
 }
 
 std::string trialSection(const ExportResult& exported)
 {
     if (!exported.verdict)
-        return markdownSection("The trial", {}, "There was none. Nobody has seen these files work yet.\n");
+        return markdownSection("The drill", {}, "There was none. Nobody has seen these files work yet.\n");
     const drill::ClusterVerdict& verdict = *exported.verdict;
     std::vector<std::string> rows, problems;
     for (const drill::VerdictRow& row : verdict.rows)
@@ -172,11 +172,11 @@ std::string trialSection(const ExportResult& exported)
     const auto titledList = [](const std::string& title, const std::vector<std::string>& items) {
         return items.empty() ? "" : "\n" + title + "\n\n" + markdownList(items);
     };
-    return markdownSection("The trial",
+    return markdownSection("The drill",
         std::string(exported.alertVerdicts.hasLosses()
-                ? "**The trial knows only the exported alerts, so it does not make up for the losses above.** "
+                ? "**The drill knows only the exported alerts, so it does not make up for the losses above.** "
                 : "") +
-            "HA Lab read these files back and ran them in a simulation, with its own servers. Stand-ins played your "
+            "HA Lab read these files back and ran them in a simulation, with its own servers. Mocks replaced your "
             "receivers and targets, so their real addresses were not tried. It ran none of the commands in README.md.",
         "**" + escapeMarkdownLine(verdict.sentence) + "** " + verdict.scope + "\n" +
             titledList("If this fails:", rows) + titledList("Weak spots:", problems) +

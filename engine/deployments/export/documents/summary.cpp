@@ -81,7 +81,7 @@ ExportSummaryLine summarizeMissingValues(const ExportResult& exported)
         formatText(I18n::tr("%n value is to be filled in: %1|%n values are to be filled in: %1", nullptr,
                        asCount(exported.missingValues.size())),
             {joinFirstNames(names, 4)}),
-        hasStandIns ? std::vector{I18n::tr("The trial had stand-ins, so the real addresses were not tried.")}
+        hasStandIns ? std::vector{I18n::tr("The drill used mocks, so the real addresses were not tried.")}
                     : std::vector<std::string>(),
         true};
 }

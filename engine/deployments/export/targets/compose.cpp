@@ -66,7 +66,7 @@ constexpr std::string_view composePrometheusTemplate = R"(  @NAME@:
 )";
 
 constexpr std::string_view composeReceiverTemplate =
-    R"(  # Stands in for your pager. To see the notifications: docker compose logs --follow @NAME@
+    R"(  # A mock of your pager. To see the notifications: docker compose logs --follow @NAME@
   @NAME@:
     image: busybox:@VERSION@
     command: httpd -f -p 8080 -h /www

@@ -101,7 +101,7 @@ done
 )sh";
 
 constexpr std::string_view dockerReceiverTemplate =
-    R"sh(# Stands in for your pager. To see the notifications: docker logs --follow @PREFIX@@NAME@
+    R"sh(# A mock of your pager. To see the notifications: docker logs --follow @PREFIX@@NAME@
 [ -z "$selection" ] || exit 0
 make_way @PREFIX@@NAME@ busybox:@VERSION@
 docker run --detach --name @PREFIX@@NAME@ --network @NETWORK@ --network-alias @NAME@ \

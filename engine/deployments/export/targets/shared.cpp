@@ -15,7 +15,7 @@ namespace halab::exports {
 namespace {
 
 constexpr std::string_view receiverScript = R"(#!/bin/sh
-# Stands in for your pager during tests: prints every notification.
+# A mock of your pager during tests: prints every notification.
 cat >&2
 echo >&2
 printf 'Content-Type: text/plain\r\n\r\nok\n'

@@ -76,7 +76,7 @@ std::string copyReceiverFailure(
     std::erase_if(cluster.notes, [&](const convert::ClusterNote& note) {
         return note.kind == convert::ClusterNote::Kind::AcceptingStandIn && note.node == node->name;
     });
-    return formatText(I18n::tr("Notifications by %1 fail on your servers, so its stand-in refuses them."), {kind});
+    return formatText(I18n::tr("Notifications by %1 fail on your servers, so its mock refuses them."), {kind});
 }
 
 } // namespace

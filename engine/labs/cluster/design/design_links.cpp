@@ -143,7 +143,7 @@ std::string explainImpossibleLink(const NodeSpec& first, const NodeSpec& second)
     for (const NodeSpec* node : {&first, &second}) {
         if (isServiceStandIn(*node))
             return formatText(
-                I18n::tr("%1 is a stand-in for a real service. Add that service in the Alertmanager's configuration."),
+                I18n::tr("%1 is a mock of a real service. Add that service in the Alertmanager's configuration."),
                 {node->name});
         switch (node->kind) {
         case NodeKind::Receiver:

@@ -57,7 +57,7 @@ std::optional<Result<std::string>> applyStandInEdit(ClusterDesign& design, const
         return writeForm(design, parts.front(), {{nameField, change.to}}, {});
     if (change.verb != DesignEdit::remove)
         return fail(ErrorKind::InvalidInput,
-            formatText(I18n::tr("%1 stands in for real addresses. Change them in its settings."), {name}));
+            formatText(I18n::tr("%1 is a mock of real addresses. Change them in its settings."), {name}));
     for (const DesignPart& part : parts)
         if (const auto removed = removeDesignPart(design, part, {}); !removed)
             return std::unexpected(removed.error());

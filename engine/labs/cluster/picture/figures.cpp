@@ -118,7 +118,7 @@ std::string nodeTagsText(const NodeView& node)
     if (!node.routeText.empty())
         add(node.routeText);
     if (!node.standsInFor.empty())
-        add(I18n::tr("stand-in"));
+        add(I18n::tr("mock"));
     if (node.isInvented)
         add(I18n::tr("not in your files"));
     if (!node.hasVolume)

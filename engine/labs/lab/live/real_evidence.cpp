@@ -79,7 +79,7 @@ void reduceToPlan(Snapshot& snapshot, const Evidence& evidence)
     const auto plan = evidence.exercise().controls == Controls::Terminal
         ? ""
         : I18n::tr("This is the plan of the system. It does not show what works.");
-    guide.narration = guide.playing ? I18n::tr("The lab repeats the outage. A change ends the try.") : plan;
+    guide.narration = guide.playing ? I18n::tr("The lab repeats the outage. A change ends the drill.") : plan;
     guide.narrationNumber = guide.playing ? 2 : 1;
     for (auto& step : guide.steps) {
         step.trialRuns.reset();

@@ -41,7 +41,7 @@ std::shared_ptr<const ScriptedTrial> readScriptedTrial(const yaml::Node& node, R
     Step& step = out->step;
     step.id = "trial";
     step.kind = stepKindNamed("do");
-    MapReader fields(node, "a trial", reading);
+    MapReader fields(node, "an entry of “trials”", reading);
     fields.required("title");
     fields.text("title", step.title);
     fields.duration("replay", out->walReplay);
@@ -50,7 +50,7 @@ std::shared_ptr<const ScriptedTrial> readScriptedTrial(const yaml::Node& node, R
     if (const auto* clones = node.find("clones")) {
         constexpr std::size_t clonesMax = 10;
         if (out->clones.size() > clonesMax)
-            reading.complain(*clones, "a trial can have at most " + std::to_string(clonesMax) + " clones");
+            reading.complain(*clones, "an entry of “trials” can have at most " + std::to_string(clonesMax) + " clones");
         for (const auto& clone : clones->members)
             loading::validateNodeName(clone.key.scalar, clone.key, reading);
     }
@@ -66,8 +66,8 @@ std::shared_ptr<const ScriptedTrial> readScriptedTrial(const yaml::Node& node, R
     const auto* selection = step.checks.empty() ? nullptr : step.checks.front().predicate.get();
     if (out->outages && reading.complaints.empty() &&
         (step.anchor->node.empty() || dynamic_cast<const NotificationPredicate*>(selection) == nullptr))
-        reading.complain(
-            node, "a trial with “outages” needs “at” in its anchor, and “notification” in its first check");
+        reading.complain(node,
+            "an entry of “trials” with “outages” needs “at” in its anchor, and “notification” in its first check");
     const auto needsGuide = [](const Action& action) {
         using enum Action::Kind;
         return action.kind == Drill || action.kind == Play || action.kind == Answer || action.kind == UiOpen ||
@@ -75,7 +75,8 @@ std::shared_ptr<const ScriptedTrial> readScriptedTrial(const yaml::Node& node, R
     };
     const auto needsDrill = [](const Check& check) { return check.predicate && check.predicate->requiredDrill(); };
     if (std::ranges::any_of(step.solve, needsGuide) || std::ranges::any_of(step.checks, needsDrill))
-        reading.complain(node, "a trial cannot contain “drill”, “play”, “answer”, “ui.open” or “run_until”");
+        reading.complain(
+            node, "an entry of “trials” cannot contain “drill”, “play”, “answer”, “ui.open” or “run_until”");
     return out;
 }
 
@@ -92,12 +93,12 @@ void readDrillTrials(const yaml::Node& list, DrillWish& out, Reading& reading)
         }
         auto& [keyword, targets] = out.trials.emplace_back();
         keyword = item.members.size() == 1 ? item.members.front().key.scalar : std::string();
-        MapReader(item, "a trial", reading).strings(keyword, targets);
+        MapReader(item, "an entry of “trials”", reading).strings(keyword, targets);
         const auto failure = drill::parseFailureKind(keyword);
         const bool isNodeFailure = failure == Kill || failure == Stop || failure == Pause || failure == Restart;
         if (!(isNodeFailure && targets.size() == 1) && !((isNodeFailure || failure == Cut) && targets.size() == 2))
-            reading.complain(
-                item, "a trial is kill, stop, pause or restart with one or two nodes, or cut with two nodes");
+            reading.complain(item,
+                "an entry of “trials” is kill, stop, pause or restart with one or two nodes, or cut with two nodes");
     }
 }
 

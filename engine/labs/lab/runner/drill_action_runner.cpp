@@ -138,7 +138,7 @@ drill::DrillFinding describeTrialRun(const drill::Scenario& scenario, const dril
         .story = {{.at = {}, .text = I18n::tr("The drill makes test alerts fire, so the apps keep running.")},
             {.at = lead, .text = row.title},
             {.at = lead + aftermath,
-                .text = finding ? verdict : I18n::tr("This trial passed."),
+                .text = finding ? verdict : I18n::tr("This drill passed."),
                 .isViolation = finding != nullptr}},
         .storyStart = start - lead,
         .violationAt = start,
@@ -154,7 +154,7 @@ drill::DrillFinding describeScriptedRun(const std::string& title, const Scripted
         .headline = title,
         .story = {{.at = {}, .text = title},
             {.at = result.end - result.actionsStart,
-                .text = hasFailed ? result.finding : I18n::tr("This trial passed."),
+                .text = hasFailed ? result.finding : I18n::tr("This drill passed."),
                 .isViolation = hasFailed}},
         .storyStart = result.actionsStart,
         .violationAt = result.end};
@@ -262,7 +262,7 @@ void DrillActionRunner::finish()
     Fields fields{{"runs", static_cast<std::int64_t>(m_runsDone)}};
     if (m_failedCount > 0)
         fields.emplace_back("findings",
-            formatText(I18n::tr("Failed trials: %1 of %2."),
+            formatText(I18n::tr("Failed drills: %1 of %2."),
                 {std::to_string(m_failedCount), std::to_string(m_replays.size())}) +
                 (m_failureSummary.empty() ? "" : " " + m_failureSummary));
     else if (!m_drillProblem.empty())

@@ -96,7 +96,7 @@ void Runner::showIncident(GuideView& guide) const
         m_evidence, m_begin);
     if (m_try && m_try->phase() == TryTracker::Phase::Interrupted && !isIncidentRepaired())
         guide.steps.front().retryInstructions =
-            formatText(I18n::tr("A change has ended this try, so it does not count. %1 to test the new state.",
+            formatText(I18n::tr("A change has ended this drill, so it does not count. %1 to test the new state.",
                            "%1 is an instruction"),
                 {wordAction({.verb = "play", .arguments = {guide.steps.front().id}}, m_exercise)});
 }

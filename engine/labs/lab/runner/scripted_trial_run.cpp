@@ -55,7 +55,7 @@ std::string ScriptedTrialRun::describeFailedCheck() const
     for (const auto& check : guide.steps.front().checks)
         if (check.verdict == ExerciseVerdict::Fail && !check.text.empty())
             return check.text;
-    return I18n::tr("This trial failed.");
+    return I18n::tr("This drill failed.");
 }
 
 std::optional<ScriptedTrialResult> ScriptedTrialRun::advance()
@@ -94,7 +94,7 @@ std::optional<ScriptedTrialResult> ScriptedTrialRun::advance()
             {std::to_string(trialStartupMax.count())}));
     if (now > trialTimeMax)
         return endWith(
-            formatText(I18n::tr("This trial had no result after %1 minutes."), {std::to_string(trialTimeMax.count())}));
+            formatText(I18n::tr("This drill had no result after %1 minutes."), {std::to_string(trialTimeMax.count())}));
     return std::nullopt;
 }
 

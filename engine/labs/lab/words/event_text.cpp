@@ -410,7 +410,7 @@ const std::map<std::string_view, EventTemplates>& eventTemplates()
         {kind::drillEnded, {I18n::trNoop("the drill is over"), notable, Lab}},
         {kind::stepPassed, {I18n::trNoop("step “{title}” is done"), routine, Lab}},
         {kind::checkChanged, {I18n::trNoop("check “{title}”: {verdict}"), routine, Lab}},
-        {kind::tryStarted, {I18n::trNoop("the try begins"), routine, Lab}},
+        {kind::tryStarted, {I18n::trNoop("the drill of the incident begins"), routine, Lab}},
         {kind::labReady, {I18n::trNoop("the cluster is ready"), routine, Lab}},
         {kind::labPace, {I18n::trNoop("the lab runs at {pace}"), notable, Lab}},
         {kind::labFinished, {I18n::trNoop("finished: {verdict}[, {score} points]"), routine, Lab}},

@@ -151,7 +151,7 @@ private Q_SLOTS:
         it::repairLikeTheLab(*session);
         it::pass(*session, 40s);
         QVERIFY2(!session->runner().isFinished(), "a repair during the try");
-        QVERIFY(session->snapshot().guide.steps.front().retryInstructions.starts_with("A change has ended this try"));
+        QVERIFY(session->snapshot().guide.steps.front().retryInstructions.starts_with("A change has ended this drill"));
         QVERIFY2(it::repeatOutage(*session), halab::test::lab::describe(*session).constData());
     }
 

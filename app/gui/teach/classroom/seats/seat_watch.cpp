@@ -83,7 +83,7 @@ QString SeatWatch::statusText(const classroom::Roster& roster, const SeatView& s
         return seat.stateText();
     const auto& preview = roster.labPreview();
     if (!preview)
-        return tr("Waiting for the picture…");
+        return tr("Waiting for the topology…");
     if (preview->nodes.empty())
         return tr("This student has no lab open.");
     const auto state =

@@ -80,7 +80,7 @@ services:
     - prometheus-2:/prometheus
     logging: {driver: json-file, options: {max-size: 10m, max-file: '3'}}
 
-  # Stands in for your pager. To see the notifications: docker compose logs --follow webhook
+  # A mock of your pager. To see the notifications: docker compose logs --follow webhook
   webhook:
     image: busybox:1.37
     command: httpd -f -p 8080 -h /www

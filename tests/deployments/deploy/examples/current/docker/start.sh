@@ -80,7 +80,7 @@ for n in 1 2; do
   wait_until_ready "prometheus-$n" http://127.0.0.1:9090/-/ready
 done
 
-# Stands in for your pager. To see the notifications: docker logs --follow webhook
+# A mock of your pager. To see the notifications: docker logs --follow webhook
 [ -z "$selection" ] || exit 0
 make_way webhook busybox:1.37
 docker run --detach --name webhook --network prometheus --network-alias webhook \
