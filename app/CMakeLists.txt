@@ -63,7 +63,7 @@ foreach(folder labs conf)
     file(CREATE_LINK ${CMAKE_SOURCE_DIR}/${folder} ${CMAKE_BINARY_DIR}/share/halab/${folder} SYMBOLIC)
 endforeach()
 file(MAKE_DIRECTORY ${CMAKE_BINARY_DIR}/share/halab/manual)
-foreach(entry README.md ARCHITECTURE.md CONTRIBUTING.md LICENSE app docs engine labs tests)
+foreach(entry README.md CHANGELOG.md ARCHITECTURE.md CONTRIBUTING.md LICENSE app docs engine labs tests)
     file(CREATE_LINK ${CMAKE_SOURCE_DIR}/${entry} ${CMAKE_BINARY_DIR}/share/halab/manual/${entry} SYMBOLIC)
 endforeach()
 file(CREATE_LINK ${CMAKE_SOURCE_DIR}/build/web/page ${CMAKE_BINARY_DIR}/share/halab/web SYMBOLIC) # web/build.sh makes it

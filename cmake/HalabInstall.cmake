@@ -52,7 +52,7 @@ endforeach()
 # minimal systems leave out everything below share/doc.
 install(FILES resources/copyright DESTINATION ${doc})
 foreach(manual ${doc} ${data}/manual)
-    install(FILES README.md ARCHITECTURE.md CONTRIBUTING.md LICENSE DESTINATION ${manual})
+    install(FILES README.md CHANGELOG.md ARCHITECTURE.md CONTRIBUTING.md LICENSE DESTINATION ${manual})
     install(DIRECTORY docs DESTINATION ${manual} OPTIONAL)
     list(TRANSFORM halab_parts PREPEND engine/ OUTPUT_VARIABLE part_folders)
     foreach(folder app ${part_folders} tests tests/benchmarks)

@@ -2,10 +2,10 @@
 # export_cluster.sh FOLDER CHART: checks the exports that export_cluster_test.cpp wrote, on a running control plane.
 #
 #   FOLDER/own/TARGET    exports for the namespace harbour, which they share with a release of CHART
-#   FOLDER/old/TARGET    exports of HA Lab 1.1, which the commands in docs/upgrading.md upgrade to FOLDER/new/TARGET
+#   FOLDER/old/TARGET    exports of HA Lab 1.1, which the commands in CHANGELOG.md upgrade to FOLDER/new/TARGET
 set -Eeuo pipefail
 trap 'echo "Line $LINENO failed: $BASH_COMMAND" >&2' ERR
-manual=$(realpath "$(dirname "$0")/../../../docs/upgrading.md") chart=$(realpath "$2")
+manual=$(realpath "$(dirname "$0")/../../../CHANGELOG.md") chart=$(realpath "$2")
 cd "$1"
 export HELM_CACHE_HOME=$PWD/helm HELM_CONFIG_HOME=$PWD/helm HELM_DATA_HOME=$PWD/helm
 
