@@ -87,6 +87,8 @@ QString describeScore(const lab::GuideView& guide)
                                                              : ResultText::tr("Finished: %1 of %2 points"))
                     .arg(guide.score)
                     .arg(guide.scoreMax);
+    if (lab::normalizedScore(guide) != guide.score)
+        text += u'\n' + ResultText::tr("That counts as %1 of 100 points").arg(lab::normalizedScore(guide));
     if (guide.verdict == lab::ExerciseVerdict::Fail && !guide.incident)
         text += u'\n' + ResultText::tr("You need %1 points to pass").arg(lab::pointsToPass(guide));
     return text;

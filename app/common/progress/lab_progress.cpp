@@ -59,10 +59,12 @@ Status syncSettings(QSettings& settings)
 LabProgress LabProgress::load(const QString& labId)
 {
     const auto settings = userSettings();
+    const auto run = SavedRuns::load(labId);
     return {.score = settings.value(progressKey(labId) + QStringLiteral("/score"), -1).toInt(),
         .finished = settings.value(progressKey(labId) + QStringLiteral("/finished"), false).toBool(),
         .step = settings.value(progressKey(labId) + QStringLiteral("/step")).toString(),
-        .hasSavedRun = SavedRuns::load(labId).has_value(),
+        .hasSavedRun = run.has_value(),
+        .savedRunScore = run ? run->score() : 0,
         .finishedAt = settings.value(progressKey(labId) + QStringLiteral("/finishedAt")).toDateTime(),
         .solvedCauses = loadCauseNumbers(progressKey(labId) + QStringLiteral("/causes")),
         .causeSeconds = loadCauseNumbers(progressKey(labId) + QStringLiteral("/causeSeconds"))};

@@ -10,6 +10,7 @@
 #include <QMap>
 #include <QString>
 
+#include <algorithm>
 #include <functional>
 #include <string>
 
@@ -25,6 +26,7 @@ struct LabProgress {
     QString step; ///< title of the step at which the student stopped
     /// True if a saved run exists, so that the student can resume the lab at `step` (see saved_runs.h).
     bool hasSavedRun = false;
+    int savedRunScore = 0;
     QDateTime finishedAt = {}; ///< most recent finish; invalid if an older version didn't record it
 
     /// For a lab with incidents: each cause that the student has solved, with the fewest hints that it took.
@@ -34,6 +36,8 @@ struct LabProgress {
 
     /// Adds the solved causes of `other`. Returns true if one is new, or took fewer hints or less time.
     bool addSolvedCauses(const LabProgress& other);
+    /// Returns the points that the start page shows. Those of an unfinished lab are the ones that it continues with.
+    int displayedScore() const { return hasSavedRun && !finished ? savedRunScore : std::max(0, score); }
     bool isPassed(int passPoints = defaultPassPoints) const { return finished && score >= passPoints; }
 
     static LabProgress load(const QString& labId);

@@ -196,7 +196,7 @@ void HomePage::updateProgress()
             continue;
         ++(m_labs[i].isChallenge ? challenges : exercises);
         (m_labs[i].isChallenge ? solved : done) += int(m_progress[i].finished);
-        points += m_labs[i].isChallenge ? 0 : std::max(0, m_progress[i].score);
+        points += m_labs[i].isChallenge ? 0 : m_progress[i].displayedScore();
     }
     const auto totalPoints = exercises * LabInfo::pointsMax;
     const QLocale locale(QString::fromStdString(I18n::language())); // format numbers in the UI language

@@ -160,6 +160,27 @@ private Q_SLOTS:
         QCOMPARE(progress.step, QStringLiteral("Stop one"));
     }
 
+    /// Another lab was the last one, and an abandoned run had more points than the saved one.
+    void startPageContinuesWithThePointsOfTheLab()
+    {
+        const auto id = QStringLiteral("silence-sync");
+        LabProgress{.score = 100, .finished = true, .step = {}}.save(QStringLiteral("why-two"));
+        LabProgress{.score = 75, .finished = false, .step = {}}.save(id);
+        LabWindow lab;
+        lab.open(id);
+        Student student(lab.window());
+        QVERIFY(student.getsStepSolved());
+        const int score = student.snapshot()->guide.score;
+        LabProgress{.score = 0, .finished = false, .step = {}}.save(QStringLiteral("on-call"));
+        lab.window().goHome();
+        auto* button = student.find<QPushButton>(QStringLiteral("continue"));
+        QCOMPARE(button->text(), QStringLiteral("Continue"));
+        const auto labels = button->parentWidget()->findChildren<QLabel*>();
+        QVERIFY(std::ranges::any_of(labels, [&](const QLabel* label) {
+            return label->text().endsWith(QStringLiteral(" %1 of 100 points").arg(score));
+        }));
+    }
+
     void retainsBestScore()
     {
         LabProgress{.score = 75, .finished = false, .step = {}}.save(QStringLiteral("x"));

@@ -106,13 +106,13 @@ void ExerciseRow::updateToolTipAndAccessibleText()
     if (!m_lab.isExercise())
         parts << subtitleText();
     else if (m_progress.finished) {
-        parts << tr("done") << tr("%1 of %2 points").arg(std::max(0, m_progress.score)).arg(LabInfo::pointsMax);
+        parts << tr("done") << tr("%1 of %2 points").arg(m_progress.displayedScore()).arg(LabInfo::pointsMax);
         if (!m_progress.isPassed(m_lab.passPoints))
             parts << tr("%1 points to pass").arg(m_lab.passPoints);
     } else {
         parts << levelName(m_lab.level) << tr("%n minutes", nullptr, m_lab.minutes);
-        if (m_progress.score > 0)
-            parts << tr("started") << tr("%1 of %2 points").arg(m_progress.score).arg(LabInfo::pointsMax);
+        if (m_progress.score > 0 || m_progress.hasSavedRun)
+            parts << tr("started") << tr("%1 of %2 points").arg(m_progress.displayedScore()).arg(LabInfo::pointsMax);
     }
     if (m_isNext)
         parts << tr("next");
@@ -140,9 +140,9 @@ QString ExerciseRow::subtitleText() const
 QString ExerciseRow::statusText() const
 {
     if (m_progress.finished && !m_progress.isPassed(m_lab.passPoints))
-        return tr("%1 of %2 to pass").arg(std::max(0, m_progress.score)).arg(m_lab.passPoints);
+        return tr("%1 of %2 to pass").arg(m_progress.displayedScore()).arg(m_lab.passPoints);
     if (m_progress.finished || m_progress.score > 0)
-        return tr("%1 points").arg(std::max(0, m_progress.score));
+        return tr("%1 points").arg(m_progress.displayedScore());
     return m_isNext ? tr("next") : QString();
 }
 

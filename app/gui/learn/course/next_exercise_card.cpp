@@ -139,14 +139,17 @@ void NextExerciseCard::resizeEvent(QResizeEvent* event)
 void NextExerciseCard::setRecommendation(
     LabRecommendation::Reason reason, const LabInfo& lab, const LabProgress& progress, const QString& level)
 {
+    if (progress.hasSavedRun && !progress.finished)
+        reason = LabRecommendation::Reason::Resume;
     m_thumbnail->setLab(lab);
     m_reasonLabel->setText(recommendationReasonText(reason, level));
     m_title->setText(QStringLiteral("%1  %2").arg(lab.numberLabel(), lab.title));
     m_description->setText(recommendationDescription(reason, lab, progress));
     m_description->setVisible(!m_description->text().isEmpty());
     m_levelBadge->setText(levelName(lab.level));
-    const auto points = progress.score > 0 ? tr("%1 of %2 points").arg(progress.score).arg(LabInfo::pointsMax)
-                                           : tr("%1 points").arg(LabInfo::pointsMax);
+    const auto points = progress.score > 0
+        ? tr("%1 of %2 points").arg(progress.displayedScore()).arg(LabInfo::pointsMax)
+        : tr("%1 points").arg(LabInfo::pointsMax);
     m_durationAndPointsLabel->setText(tr("%1 min").arg(lab.minutes) + QStringLiteral("   ") + points);
     m_resumesSavedRun = reason == LabRecommendation::Reason::Resume && progress.hasSavedRun;
     m_button->setText(m_resumesSavedRun                         ? tr("Continue")

@@ -1,5 +1,6 @@
 #include "gui/learn/guide/step_bar.h"
 
+#include "exercise/score.h"
 #include "gui/kit/theme/theme.h"
 #include "gui/kit/widgets/text/display_text.h"
 
@@ -151,7 +152,7 @@ void StepBar::show(const lab::GuideView& guide)
     for (int i = 0; i < int(m_segments.size()); ++i)
         m_segments[i]->show(i + 1, int(m_segments.size()), guide.steps[std::size_t(i)]);
     m_pointsByStep.clear();
-    m_score = guide.score;
+    m_score = lab::normalizedScore(guide);
     for (const auto& step : guide.steps) {
         // The next edit can reopen the checks of an unfinished repair, and the score would fall.
         const int provisional = step.state == lab::StepState::Current && step.kind.judgesEdits ? step.earned : 0;
