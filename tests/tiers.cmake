@@ -24,7 +24,7 @@ halab_exclude_from_quick_tier(slow
     app.several_answers app.sharing app.silence_tools app.state_picture app.states app.step_again app.step_charts
     app.story app.time app.translated_window app.trial app.unsaved_work app.variation_view app.watching app.window_size
     app.evidence app.lesson_layout app.picture_truth app.picture_rules app.designer app.step_stage app.demo app.drawing app.moment_hold
-    app.takeaway lab.main_path
+    app.menus app.takeaway lab.main_path
     app.reload app.calm_view app.window_memory app.talk app.talk_room app.four_uses export_trial.renaming
     rootcause.verdict_properties rootcause.address_changes rootcause.drill_targets lab.weak_spots
     pairing.check_agrees pairing.secret_audience drill.one_verdict rootcause.design_sweep

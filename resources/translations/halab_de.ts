@@ -15567,20 +15567,16 @@ hochverfügbar</translation>
         <translation>Zurück</translation>
     </message>
     <message>
-        <source>Contents</source>
-        <translation>Inhalt</translation>
-    </message>
-    <message>
-        <source>Not on this page</source>
-        <translation>Nicht auf dieser Seite</translation>
-    </message>
-    <message>
-        <source>Find on this page</source>
-        <translation>Auf dieser Seite suchen</translation>
-    </message>
-    <message>
         <source>The manual is missing from this installation. Install HA Lab again to restore it.</source>
         <translation>Das Handbuch fehlt in dieser Installation. Installiere HA Lab neu, um es wiederherzustellen.</translation>
+    </message>
+    <message>
+        <source>No page has this text.</source>
+        <translation>Keine Seite enthält diesen Text.</translation>
+    </message>
+    <message>
+        <source>Search all pages</source>
+        <translation>Alle Seiten durchsuchen</translation>
     </message>
 </context>
 <context>
@@ -16255,6 +16251,10 @@ HA Lab hat keine Schrift, die sie drucken kann. Ein Bericht als Webseite behält
     <message>
         <source>−%1  a wrong place or wrong evidence</source>
         <translation>−%1  ein falscher Ort oder ein falscher Beleg</translation>
+    </message>
+    <message>
+        <source>That counts as %1 of 100 points</source>
+        <translation>Das zählt als %1 von 100 Punkten</translation>
     </message>
 </context>
 <context>
@@ -21259,10 +21259,6 @@ Ziehen Sie dann vom Punkt eines Prometheus zu einem Alertmanager.</translation>
 <context>
     <name>halab::app::LabDrill</name>
     <message>
-        <source>Open an exercise or a cluster first.</source>
-        <translation>Öffne zuerst eine Übung oder einen Cluster.</translation>
-    </message>
-    <message>
         <source>This cluster cannot be drilled: %1</source>
         <translation>Für diesen Cluster ist kein Ausfalltest möglich: %1</translation>
     </message>
@@ -22289,10 +22285,6 @@ Firing: Alarme, die in Prometheus gerade firing sind.</translation>
         <translation>Topologie als Bil&amp;d speichern…</translation>
     </message>
     <message>
-        <source>Open an exercise, a cluster or a recording first.</source>
-        <translation>Öffne zuerst eine Übung, einen Cluster oder eine Aufzeichnung.</translation>
-    </message>
-    <message>
         <source>&amp;Drill…</source>
         <translation>Ausfall&amp;test…</translation>
     </message>
@@ -22358,6 +22350,13 @@ Firing: Alarme, die in Prometheus gerade firing sind.</translation>
     <message>
         <source>HA Lab found no exercises. Install it again.</source>
         <translation>HA Lab hat keine Übungen gefunden. Installiere es neu.</translation>
+    </message>
+</context>
+<context>
+    <name>halab::app::ManualContents</name>
+    <message>
+        <source>Contents</source>
+        <translation>Inhalt</translation>
     </message>
 </context>
 <context>

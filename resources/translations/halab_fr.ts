@@ -15567,20 +15567,16 @@ en haute disponibilité</translation>
         <translation>Retour</translation>
     </message>
     <message>
-        <source>Contents</source>
-        <translation>Sommaire</translation>
-    </message>
-    <message>
-        <source>Not on this page</source>
-        <translation>Introuvable sur cette page</translation>
-    </message>
-    <message>
-        <source>Find on this page</source>
-        <translation>Rechercher sur cette page</translation>
-    </message>
-    <message>
         <source>The manual is missing from this installation. Install HA Lab again to restore it.</source>
         <translation>Le manuel manque dans cette installation. Réinstallez HA Lab pour le restaurer.</translation>
+    </message>
+    <message>
+        <source>No page has this text.</source>
+        <translation>Aucune page ne contient ce texte.</translation>
+    </message>
+    <message>
+        <source>Search all pages</source>
+        <translation>Chercher dans toutes les pages</translation>
     </message>
 </context>
 <context>
@@ -16255,6 +16251,10 @@ HA Lab n&apos;a pas de police capable de les imprimer. Un rapport sous forme de 
     <message>
         <source>−%1  a wrong place or wrong evidence</source>
         <translation>−%1  un mauvais emplacement ou une mauvaise preuve</translation>
+    </message>
+    <message>
+        <source>That counts as %1 of 100 points</source>
+        <translation>Cela compte pour %1 points sur 100</translation>
     </message>
 </context>
 <context>
@@ -21259,10 +21259,6 @@ Faites ensuite glisser le point d’un Prometheus vers un Alertmanager.</transla
 <context>
     <name>halab::app::LabDrill</name>
     <message>
-        <source>Open an exercise or a cluster first.</source>
-        <translation>Ouvrez d&apos;abord un exercice ou un cluster.</translation>
-    </message>
-    <message>
         <source>This cluster cannot be drilled: %1</source>
         <translation>Le test de pannes est impossible pour ce cluster : %1</translation>
     </message>
@@ -22289,10 +22285,6 @@ Firing : alertes actuellement firing dans Prometheus.</translation>
         <translation>Enregistrer la topologie comme i&amp;mage…</translation>
     </message>
     <message>
-        <source>Open an exercise, a cluster or a recording first.</source>
-        <translation>Ouvrez d&apos;abord un exercice, un cluster ou un enregistrement.</translation>
-    </message>
-    <message>
         <source>&amp;Drill…</source>
         <translation>&amp;Test de pannes…</translation>
     </message>
@@ -22358,6 +22350,13 @@ Firing : alertes actuellement firing dans Prometheus.</translation>
     <message>
         <source>HA Lab found no exercises. Install it again.</source>
         <translation>HA Lab n&apos;a trouvé aucun exercice. Réinstallez-le.</translation>
+    </message>
+</context>
+<context>
+    <name>halab::app::ManualContents</name>
+    <message>
+        <source>Contents</source>
+        <translation>Sommaire</translation>
     </message>
 </context>
 <context>

@@ -62,8 +62,6 @@ void Explainer::chooseLogs() { page()->chooseFiles(); }
 
 void Explainer::explain()
 {
-    if (!m_pages.isInLab())
-        return chooseLogs();
     m_pages.lab()->showPage(QStringLiteral("picture")); // closes a "What if" view, which covers the panes
     m_pages.lab()->run()->explain();
 }

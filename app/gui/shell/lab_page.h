@@ -78,6 +78,7 @@ public:
 
     /// Returns the latest snapshot of the lab, or nullptr until the lab runs.
     const lab::SnapshotPtr& snapshot() const { return m_snapshot; }
+    bool hasOpenIncident() const { return m_snapshot && m_snapshot->guide.hasOpenIncident(); }
     RunPanes* run() const { return m_run; }
     LabPanes* panes() const { return m_run->panes(); }
     TopologyView* topology() const { return m_run->topology(); }
@@ -118,7 +119,6 @@ private:
     void connectEditing();
     void connectStory();
     void connectIncidents();
-    bool hasOpenIncident() const { return m_snapshot && m_snapshot->guide.hasOpenIncident(); }
     void prepareForNewRun();
     void restartCluster(lab::SessionOptions options);
     void resetRunState();

@@ -10,8 +10,9 @@
 #include <QAction>
 #include <QLabel>
 #include <QLineEdit>
+#include <QListWidget>
 #include <QPushButton>
-#include <QScrollBar>
+#include <QScreen>
 #include <QTemporaryDir>
 #include <QTextBlock>
 #include <QTextTable>
@@ -41,11 +42,6 @@ class ManualTest : public QObject {
         return formats;
     }
 
-    static void openPage(ManualView& view, const QString& page)
-    {
-        view.followLink(QUrl(QString("../").repeated(view.page().count(u'/')) + page));
-    }
-
     static bool hasAnchor(const ManualView& view, const QString& name)
     {
         return std::ranges::any_of(
@@ -64,11 +60,15 @@ private Q_SLOTS:
         auto* view = lab.window().findChild<ManualView*>();
         auto* dialog = view->window();
         auto* back = dialog->findChild<QPushButton*>("manualBack");
-        QVERIFY(view->toPlainText().startsWith("HA Lab\n"));
+        auto* contents = dialog->findChild<QListWidget*>();
+        QCOMPARE(contents->currentItem()->text(), "Tutorial");
+        QCOMPARE(
+            contents->count(), QDir(QString::fromStdString(manualFolder()) + "/docs").entryList({"*.md"}).size() + 3);
+        QVERIFY(dialog->screen()->availableGeometry().contains(dialog->frameGeometry()));
         QVERIFY(!back->isEnabled());
         test::saveScreenshot(*dialog, "manual-light");
 
-        view->followLink(QUrl("docs/high-availability.md#alertmanagers-take-turns"));
+        view->followLink(QUrl("high-availability.md#alertmanagers-take-turns"));
         QCOMPARE(view->page(), "docs/high-availability.md");
         QCOMPARE(view->cursorForPosition({40, 12}).block().text(), "Alertmanagers take turns");
         Theme::instance().apply(Theme::Mode::Dark);
@@ -82,15 +82,19 @@ private Q_SLOTS:
         QVERIFY(!notFound->isVisible());
         QTest::keyClicks(search, "xyz\r");
         QVERIFY(notFound->isVisible());
-
-        back->click();
-        QCOMPARE(view->page(), "README.md");
-        QVERIFY(!back->isEnabled());
-        dialog->findChild<QPushButton*>("manualContents")->click();
-        QVERIFY(hasAnchor(*view, "manual") && view->verticalScrollBar()->value() > 0);
+        search->setText("compose_file"); // only another page has it
+        QTest::keyClick(search, Qt::Key_Return);
+        QCOMPARE(view->page(), "docs/deployment-files.md");
+        QCOMPARE(view->textCursor().selectedText(), "COMPOSE_FILE");
+        QVERIFY(contents->currentItem()->text().startsWith("Deployment files (") && contents->count() < 4);
         const auto* table = qobject_cast<QTextTable*>(view->document()->rootFrame()->childFrames().constLast());
         QVERIFY(table && table->format().cellPadding() > 0);
-        test::saveScreenshot(*dialog, "manual-contents");
+        test::saveScreenshot(*dialog, "manual-search");
+
+        back->click();
+        back->click();
+        QCOMPARE(view->page(), "docs/tutorial.md");
+        QVERIFY(!back->isEnabled());
     }
 
     void everyPageShowsItsImagesAndHasTheLinkedHeadings()
@@ -99,13 +103,13 @@ private Q_SLOTS:
         ManualView view(folder);
         view.resize(600, 400);
         view.show();
-        QStringList pages{"README.md"};
+        QStringList pages{"README.md", "CHANGELOG.md"};
         for (const auto& name : QDir(folder + "/docs").entryList({"*.md"}))
             pages << "docs/" + name;
         QMap<QString, QSet<QString>> linkedHeadings;
         int images = 0;
         for (const auto& page : pages) {
-            openPage(view, page);
+            view.visit(page);
             QCOMPARE(view.page(), page);
             for (const auto& format : formatsOf(view)) {
                 const QUrl link = QUrl(page).resolved(QUrl(format.anchorHref()));
@@ -119,7 +123,7 @@ private Q_SLOTS:
         }
         QVERIFY(images > 10 && linkedHeadings.size() > 10);
         for (const auto& [page, headings] : linkedHeadings.asKeyValueRange()) {
-            openPage(view, page);
+            view.visit(page);
             for (const auto& heading : headings)
                 QVERIFY2(hasAnchor(view, heading), qPrintable(page + "#" + heading));
         }
@@ -132,6 +136,7 @@ private Q_SLOTS:
         QFile outside(root.filePath("outside.md"));
         QVERIFY(outside.open(QIODevice::WriteOnly) && outside.write("private") > 0 && outside.flush());
         ManualView view(root.filePath("manual"));
+        view.visit("README.md");
         QVERIFY2(view.toPlainText().contains("README.md cannot be read"), qPrintable(view.toPlainText()));
         for (const QUrl& link : {QUrl("../outside.md"), QUrl("docs/../../outside.md"), QUrl(outside.fileName()),
                  QUrl::fromLocalFile(outside.fileName())}) {

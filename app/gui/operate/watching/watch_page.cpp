@@ -107,8 +107,6 @@ void WatchPage::open(const observe::WatchOptions& options)
     m_link.open(options);
 }
 
-void WatchPage::requestDrill() { m_summary->drillButton()->click(); }
-
 void WatchPage::stopWatching() { m_link.close(); }
 
 void WatchPage::showSnapshot(const lab::SnapshotPtr& snapshot)

@@ -28,7 +28,6 @@ public:
     void stopWatching(); ///< stops polling the servers
     void addLog(const QString& path);
     void chooseLog();
-    void requestDrill(); ///< emits drillRequested() once the servers have been copied
     RunPanes* panes() const { return m_panes; }
     WatchLink& link() { return m_link; }
     WatchSummary* summary() const { return m_summary; }

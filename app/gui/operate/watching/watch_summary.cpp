@@ -94,6 +94,7 @@ QWidget* WatchSummary::makeRehearsalSection()
     m_drillButton = new QPushButton(tr("Drill…"), box);
     m_drillButton->setObjectName(QStringLiteral("drillWatched"));
     m_drillButton->setToolTip(tr("Try each failure, and find the one that loses an alert (Ctrl+D)"));
+    m_drillButton->setShortcut(Qt::CTRL | Qt::Key_D);
     column->addWidget(m_drillButton, 0, Qt::AlignLeft);
     connect(m_drillButton, &QPushButton::clicked, this, &WatchSummary::drillRequested);
     setCopying(false);

@@ -30,7 +30,6 @@ public:
     /// copy them failed, and is otherwise empty.
     void setCopying(bool isCopying, const QString& error = {});
     QString text() const; ///< the server list, one line per server
-    QPushButton* drillButton() const { return m_drillButton; }
 
 Q_SIGNALS:
     void addLogRequested();

@@ -10,7 +10,6 @@
 #include "gui/operate/cluster/finding_highlights.h"
 #include "gui/operate/cluster/node_changes.h"
 #include "gui/operate/drill/drill_page.h"
-#include "gui/operate/watching/watch_page.h"
 #include "gui/session/lab_controller.h"
 #include "gui/shell/clusters/cluster_tools.h"
 #include "gui/shell/clusters/live_verdict.h"
@@ -94,13 +93,7 @@ bool LabDrill::isShown() const
 
 void LabDrill::show()
 {
-    if (auto* watchPage = qobject_cast<WatchPage*>(m_pages.currentWidget()))
-        return watchPage->requestDrill();
-    if (!m_pages.isInLab())
-        return m_pages.currentWidget() == m_page
-            ? void()
-            : showMessageBox(m_pages.window(), tr("Open an exercise or a cluster first."));
-    if (m_controller.refuseDuringIncident())
+    if (!m_pages.isInLab() || m_controller.refuseDuringIncident())
         return;
     const auto* tools = m_pages.lab()->cluster();
     const auto title = m_pages.lab()->header()->title()->text();

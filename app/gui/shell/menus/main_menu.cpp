@@ -4,8 +4,8 @@
 #include "gui/inspector/panel/inspector_panel.h"
 #include "gui/kit/platform/capabilities.h"
 #include "gui/kit/platform/keys.h"
+#include "gui/kit/theme/theme.h"
 #include "gui/kit/widgets/controls/button_menu.h"
-#include "gui/kit/widgets/message.h"
 #include "gui/kit/widgets/text/display_text.h"
 #include "gui/learn/guide/guide_panel.h"
 #include "gui/operate/cluster/design_menu.h"
@@ -34,7 +34,6 @@
 #include "gui/shell/presentation_launcher.h"
 #include "gui/shell/teaching.h"
 #include "gui/shell/window_pages.h"
-#include "gui/teach/classroom/class_page.h"
 #include "gui/views/accessibility/accessibility_menu.h"
 #include "gui/views/accessibility/glossary_view.h"
 #include "gui/views/events/events_panel.h"
@@ -49,7 +48,18 @@
 #include <QMenuBar>
 #include <QToolButton>
 
+#include <utility>
+
 namespace halab::app {
+
+namespace {
+
+/// The pages of a lab that hides nothing, and those of any lab.
+constexpr PageKinds openLabPages = PageKind::Exercise | PageKind::Design;
+constexpr PageKinds labPages = openLabPages | PageKind::OpenIncident;
+constexpr PageKinds topologyPages = labPages | PageKind::Recording | PageKind::LiveCluster;
+
+} // namespace
 
 MainMenu::MainMenu(MainWindow& window)
     : QObject(&window)
@@ -60,7 +70,11 @@ MainMenu::MainMenu(MainWindow& window)
     fillFileMenu(*m_bar.addMenu(tr("&File")));
     m_labMenu = m_bar.addMenu(tr("&Exercise"));
     fillLabMenu(*m_labMenu);
-    m_bar.addActions({m_pages.lab()->header()->timeMenu()->menuAction()});
+    showOn(labPages, m_labMenu->menuAction());
+    auto* timeMenu = m_pages.lab()->header()->timeMenu();
+    m_bar.addAction(showOn(labPages, timeMenu->menuAction()));
+    for (auto* action : timeMenu->actions())
+        showOn(labPages, action);
     fillViewMenu(*m_bar.addMenu(tr("&View")));
     fillClassMenu(*m_bar.addMenu(tr("C&lass")));
     fillHelpMenu(*m_bar.addMenu(tr("&Help")));
@@ -72,15 +86,14 @@ MainMenu::MainMenu(MainWindow& window)
         window.addActions(menu->menu()->actions()); // keeps the shortcuts working while the menu bar is hidden
     connect(&m_pages, &QStackedWidget::currentChanged, this, &MainMenu::updateForCurrentPage);
     connect(m_pages.lab(), &LabPage::modeChanged, this, &MainMenu::updateForCurrentPage);
+    connect(&window.controller(), &LabController::snapshotChanged, this, &MainMenu::updateForCurrentPage);
     updateForCurrentPage();
 }
 
-template <class Act> auto MainMenu::onlyInLab(Act action)
+QAction* MainMenu::showOn(PageKinds pages, QAction* action)
 {
-    return [this, action] {
-        if (m_pages.isInLab())
-            action(*m_pages.lab());
-    };
+    m_pagesOfActions.insert(action, pages);
+    return action;
 }
 
 void MainMenu::fillFileMenu(QMenu& menu)
@@ -88,8 +101,10 @@ void MainMenu::fillFileMenu(QMenu& menu)
     auto& labs = m_window.labOpener();
     auto& files = m_window.fileOpener();
     auto& runs = m_window.runFiles();
-    menu.addAction(tr("&All exercises"), platformKeys(Qt::ALT | Qt::Key_Left), &labs, &LabOpener::goHome);
-    menu.addAction(tr("&New cluster…"), platformKeys(Qt::CTRL | Qt::Key_N), &labs, &LabOpener::showClusterPage);
+    showOn(~PageKinds(PageKind::Start),
+        menu.addAction(tr("&All exercises"), platformKeys(Qt::ALT | Qt::Key_Left), &labs, &LabOpener::goHome));
+    showOn(~PageKinds(PageKind::NewCluster),
+        menu.addAction(tr("&New cluster…"), platformKeys(Qt::CTRL | Qt::Key_N), &labs, &LabOpener::showClusterPage));
     menu.addAction(tr("&Open files…"), platformKeys(Qt::CTRL | Qt::Key_O), &files, &FileOpener::chooseFiles);
     menu.addAction(
         tr("Open a &folder…"), platformKeys(Qt::CTRL | Qt::SHIFT | Qt::Key_O), &files, &FileOpener::chooseFolder);
@@ -97,42 +112,31 @@ void MainMenu::fillFileMenu(QMenu& menu)
         ->setVisible(hasCapability(Capability::Sockets));
     menu.addActions({(new OwnLabsMenu(m_window.controller(), labs, &m_window))->menuAction()});
     menu.addSeparator();
-    auto* save = menu.addAction(tr("Save"), platformKeys(Qt::CTRL | Qt::Key_S), &labs, &LabOpener::saveCluster);
-    m_clusterActions << menu.addAction(tr("Save as a lab folder…"), &labs, &LabOpener::saveClusterAs);
-    menu.addAction(tr("&Export for real servers…"), platformKeys(Qt::CTRL | Qt::SHIFT | Qt::Key_S),
-        &m_window.labExport(), &LabExport::show);
+    auto* save = showOn(PageKind::Design,
+        menu.addAction(tr("Save"), platformKeys(Qt::CTRL | Qt::Key_S), &labs, &LabOpener::saveCluster));
+    showOn(PageKind::Design, menu.addAction(tr("Save as a lab folder…"), &labs, &LabOpener::saveClusterAs));
+    showOn(openLabPages,
+        menu.addAction(tr("&Export for real servers…"), platformKeys(Qt::CTRL | Qt::SHIFT | Qt::Key_S),
+            &m_window.labExport(), &LabExport::show));
     menu.addAction(tr("E&xplain notifications from logs…"), platformKeys(Qt::CTRL | Qt::SHIFT | Qt::Key_L),
         &m_window.explainer(), &Explainer::chooseLogs);
     menu.addSeparator();
-    menu.addAction(tr("Copy a lin&k…"), &m_window.links(), &LinkController::copy);
+    showOn(openLabPages | PageKind::Recording | PageKind::Drill,
+        menu.addAction(tr("Copy a lin&k…"), &m_window.links(), &LinkController::copy));
     menu.addAction(tr("Open a l&ink…"), &m_window.links(), &LinkController::promptForLink);
     menu.addSeparator();
     menu.addAction(tr("Open a &recording…"), platformKeys(Qt::CTRL | Qt::ALT | Qt::Key_O), &runs, &RunFiles::choose);
-    menu.addAction(tr("Save a re&cording…"), platformKeys(Qt::CTRL | Qt::ALT | Qt::Key_S), &runs, &RunFiles::save);
-    menu.addAction(tr("Save a repor&t…"), platformKeys(Qt::CTRL | Qt::ALT | Qt::Key_R), &runs, &RunFiles::report);
-    auto* picture =
-        menu.addMenu(tr("Save the to&pology as an image…")); // a browser has no dialog that could ask for the format
+    showOn(openLabPages,
+        menu.addAction(tr("Save a re&cording…"), platformKeys(Qt::CTRL | Qt::ALT | Qt::Key_S), &runs, &RunFiles::save));
+    showOn(openLabPages | PageKind::Recording,
+        menu.addAction(tr("Save a repor&t…"), platformKeys(Qt::CTRL | Qt::ALT | Qt::Key_R), &runs, &RunFiles::report));
+    auto* image = menu.addMenu(tr("Save the to&pology as an image…")); // a browser cannot ask for the format
+    showOn(topologyPages, image->menuAction());
     for (const auto& format : {QStringLiteral("SVG"), QStringLiteral("PNG")})
-        picture->addAction(sanitizeLabel(format), this, [this, format] {
-            // Works for a lab, a recording or a watched cluster.
-            if (m_pages.isInLab() && m_pages.lab()->cluster()->isCluster())
-                saveImageAs(m_window, format, [this](const QString& path) {
-                    const auto& state = m_pages.lab()->cluster()->editing().state();
-                    lab::Exercise design;
-                    design.nodes = state.nodes;
-                    design.site = state.design.site;
-                    return writeDesignImage(design, path);
-                });
-            else if (const auto* panes = m_pages.currentWidget()->findChild<RunPanes*>())
-                saveImageAs(*panes->topology(), format,
-                    [panes](const QString& path) { return writeTopologyImage(*panes->topology(), path); });
-            else
-                showMessageBox(&m_window, tr("Open an exercise, a cluster or a recording first."));
-        });
+        image->addAction(sanitizeLabel(format), this, [this, format] { saveTopologyImage(format); });
     menu.addSeparator();
     menu.addAction(tr("Sa&ve progress…"), &files.progress(), &ProgressFile::save);
     menu.addAction(tr("Loa&d progress…"), &files.progress(), &ProgressFile::choose);
-    m_clusterActions << save;
     connect(m_pages.lab()->cluster()->commandBar(), &DesignCommandBar::saveRequested, save, &QAction::trigger);
     connect(m_pages.lab()->inspector()->configurationPage(), &ConfigurationPage::saved, save, &QAction::trigger);
     if (!hasCapability(Capability::Quitting))
@@ -143,72 +147,90 @@ void MainMenu::fillFileMenu(QMenu& menu)
 
 void MainMenu::fillLabMenu(QMenu& menu)
 {
-    menu.addAction(tr("Start &over"), platformKeys(Qt::CTRL | Qt::Key_R), this,
-        onlyInLab([](LabPage& lab) { lab.confirmRestart(); }));
+    auto* lab = m_pages.lab();
+    auto* controller = &m_window.controller();
+    showOn(
+        labPages, menu.addAction(tr("Start &over"), platformKeys(Qt::CTRL | Qt::Key_R), lab, &LabPage::confirmRestart));
+    auto* solve = menu.addAction(tr("Solve this s&tep"), this, [lab] {
+        lab->panes()->showPage(QStringLiteral("guide")); // the confirmation appears in the guide
+        lab->guide()->askToSolve();
+    });
     // Text fields consume Ctrl+E, but F9 works there too.
-    auto* solve = menu.addAction(tr("Solve this s&tep"), this, onlyInLab([](LabPage& lab) {
-        lab.panes()->showPage(QStringLiteral("guide")); // the confirmation appears in the guide
-        lab.guide()->askToSolve();
-    }));
     solve->setShortcuts({platformKeys(Qt::Key_F9), platformKeys(Qt::CTRL | Qt::Key_E)});
-    menu.addAction(tr("&Pause or continue"), platformKeys(Qt::CTRL | Qt::Key_Space), this, onlyInLab([this](LabPage&) {
-        auto& controller = m_window.controller();
-        controller.setPaused(!controller.isPaused());
-    }));
-    menu.addAction(tr("&Drill…"), platformKeys(Qt::CTRL | Qt::Key_D), &m_window.drill(), &LabDrill::show);
+    showOn(PageKind::Exercise | PageKind::OpenIncident, solve);
+    connect(controller, &LabController::snapshotChanged, solve, [solve](const halab::lab::SnapshotPtr& snapshot) {
+        solve->setEnabled(snapshot && snapshot->guide.currentStep >= 0);
+    });
+    showOn(labPages,
+        menu.addAction(tr("&Pause or continue"), platformKeys(Qt::CTRL | Qt::Key_Space), this,
+            [controller] { controller->setPaused(!controller->isPaused()); }));
+    showOn(openLabPages,
+        menu.addAction(tr("&Drill…"), platformKeys(Qt::CTRL | Qt::Key_D), &m_window.drill(), &LabDrill::show));
     menu.addSeparator();
-    auto& labs = m_window.labOpener();
-    auto* next =
-        menu.addAction(tr("&Next exercise"), platformKeys(Qt::ALT | Qt::Key_Right), &labs, &LabOpener::openNext);
-    m_exerciseActions << solve << next;
-    m_clusterActions << menu.addAction(tr("&Fire an alert…"), platformKeys(Qt::CTRL | Qt::SHIFT | Qt::Key_F), this,
-        onlyInLab([](LabPage& lab) { lab.cluster()->setFirePanelVisible(true); }));
+    showOn(PageKind::Exercise | PageKind::OpenIncident,
+        menu.addAction(
+            tr("&Next exercise"), platformKeys(Qt::ALT | Qt::Key_Right), &m_window.labOpener(), &LabOpener::openNext));
+    auto* fire = menu.addAction(tr("&Fire an alert…"), platformKeys(Qt::CTRL | Qt::SHIFT | Qt::Key_F), this,
+        [lab] { lab->cluster()->setFirePanelVisible(true); });
     auto* liveVerdict = &m_window.drill().liveVerdict();
     auto* follow = menu.addAction(tr("Simulate failures after each edit"), liveVerdict, &LiveVerdict::setAutomatic);
     follow->setCheckable(true);
     follow->setChecked(liveVerdict->isAutomatic());
     connect(liveVerdict, &LiveVerdict::automaticChanged, follow, &QAction::setChecked);
-    auto* undo = menu.addAction(tr("Undo"), QKeySequence(Qt::CTRL | Qt::Key_Z), this,
-        onlyInLab([](LabPage& lab) { lab.cluster()->editing().stepHistory(-1); }));
-    auto* redo = menu.addAction(tr("Redo"), QKeySequence(Qt::CTRL | Qt::SHIFT | Qt::Key_Z), this,
-        onlyInLab([](LabPage& lab) { lab.cluster()->editing().stepHistory(1); }));
-    const auto* editing = &m_pages.lab()->cluster()->editing();
-    connect(editing, &ClusterEditing::stateChanged, undo, [editing, undo, redo] {
+    auto* editing = &lab->cluster()->editing();
+    auto* undo =
+        menu.addAction(tr("Undo"), QKeySequence(Qt::CTRL | Qt::Key_Z), this, [editing] { editing->stepHistory(-1); });
+    auto* redo = menu.addAction(
+        tr("Redo"), QKeySequence(Qt::CTRL | Qt::SHIFT | Qt::Key_Z), this, [editing] { editing->stepHistory(1); });
+    const auto updateHistory = [editing, undo, redo] {
+        undo->setEnabled(!editing->undoText().isEmpty());
+        redo->setEnabled(!editing->redoText().isEmpty());
         undo->setText(sanitizeLabel(undoLabel(editing->undoText())));
         redo->setText(sanitizeLabel(redoLabel(editing->redoText())));
-    });
-    m_clusterActions << follow << undo << redo;
+    };
+    connect(editing, &ClusterEditing::stateChanged, undo, updateHistory);
+    updateHistory();
+    for (auto* action : {fire, follow, undo, redo})
+        showOn(PageKind::Design, action);
 }
 
 void MainMenu::fillViewMenu(QMenu& menu)
 {
-    const auto pageOpener = [this](const char* id) {
-        return onlyInLab([id](LabPage& lab) { lab.showPage(QString::fromLatin1(id)); });
-    };
-    menu.addAction(tr("&Topology"), platformKeys(Qt::CTRL | Qt::Key_1), this, pageOpener("picture"));
-    menu.addAction(tr("Selected &node"), platformKeys(Qt::CTRL | Qt::Key_2), this, pageOpener("node"));
-    menu.addAction(tr("&Sequence"), platformKeys(Qt::CTRL | Qt::Key_3), this, pageOpener("sequence"));
-    menu.addAction(tr("&Events"), platformKeys(Qt::CTRL | Qt::Key_4), this, pageOpener("events"));
-    menu.addAction(tr("Prometheus e&xpression"), platformKeys(Qt::CTRL | Qt::SHIFT | Qt::Key_E), this,
-        onlyInLab([](LabPage& lab) { lab.showExpression(); }));
-    menu.addAction(tr("&Why notifications were sent"), platformKeys(Qt::CTRL | Qt::SHIFT | Qt::Key_W), this,
-        onlyInLab([this](LabPage&) {
-            if (!m_window.controller().refuseDuringIncident())
-                m_window.explainer().explain();
+    auto* lab = m_pages.lab();
+    const auto addPane = [&](const QString& text, Qt::Key key, const char* id) {
+        showOn(labPages, menu.addAction(text, platformKeys(Qt::CTRL | key), this, [lab, id] {
+            lab->showPage(QString::fromLatin1(id));
         }));
-    m_exerciseActions << menu.addAction(tr("Deta&ils"), platformKeys(Qt::Key_F7), this,
-        onlyInLab([](LabPage& lab) { lab.setDetails(!lab.hasDetails()); }));
-    menu.addAction(tr("Diagram or ta&ble"), platformKeys(Qt::CTRL | Qt::Key_L), this, &MainMenu::toggleTable);
-    menu.addAction(tr("&Find"), platformKeys(Qt::CTRL | Qt::Key_F), this, &MainMenu::find);
-    menu.addAction(
-        tr("Next p&ane"), platformKeys(Qt::Key_F6), this, onlyInLab([](LabPage& lab) { lab.cyclePanes(1); }));
-    menu.addAction(tr("Pre&vious pane"), platformKeys(Qt::SHIFT | Qt::Key_F6), this,
-        onlyInLab([](LabPage& lab) { lab.cyclePanes(-1); }));
+    };
+    addPane(tr("&Topology"), Qt::Key_1, "picture");
+    addPane(tr("Selected &node"), Qt::Key_2, "node");
+    addPane(tr("&Sequence"), Qt::Key_3, "sequence");
+    addPane(tr("&Events"), Qt::Key_4, "events");
+    showOn(labPages,
+        menu.addAction(tr("Prometheus e&xpression"), platformKeys(Qt::CTRL | Qt::SHIFT | Qt::Key_E), lab,
+            &LabPage::showExpression));
+    showOn(openLabPages,
+        menu.addAction(tr("&Why notifications were sent"), platformKeys(Qt::CTRL | Qt::SHIFT | Qt::Key_W),
+            &m_window.explainer(), &Explainer::explain));
+    showOn(PageKind::Exercise,
+        menu.addAction(tr("Deta&ils"), platformKeys(Qt::Key_F7), this, [lab] { lab->setDetails(!lab->hasDetails()); }));
+    showOn(topologyPages,
+        menu.addAction(tr("Diagram or ta&ble"), platformKeys(Qt::CTRL | Qt::Key_L), this, &MainMenu::toggleTable));
+    showOn(labPages | PageKind::Start,
+        menu.addAction(tr("&Find"), platformKeys(Qt::CTRL | Qt::Key_F), this, &MainMenu::find));
+    showOn(labPages, menu.addAction(tr("Next p&ane"), platformKeys(Qt::Key_F6), this, [lab] { lab->cyclePanes(1); }));
+    showOn(labPages, menu.addAction(tr("Pre&vious pane"), platformKeys(Qt::SHIFT | Qt::Key_F6), this, [lab] {
+        lab->cyclePanes(-1);
+    }));
     menu.addSeparator();
     auto* larger = menu.addAction(tr("Lar&ger text"), this, [] { changeTextSize(1); });
     larger->setShortcuts({platformKeys(Qt::CTRL | Qt::Key_Plus), platformKeys(Qt::CTRL | Qt::Key_Equal)});
     menu.addAction(tr("S&maller text"), platformKeys(Qt::CTRL | Qt::Key_Minus), this, [] { changeTextSize(-1); });
-    menu.addAction(tr("Normal text si&ze"), platformKeys(Qt::CTRL | Qt::Key_0), this, [] { changeTextSize(0); });
+    auto* normal =
+        menu.addAction(tr("Normal text si&ze"), platformKeys(Qt::CTRL | Qt::Key_0), this, [] { changeTextSize(0); });
+    const auto updateNormal = [normal] { normal->setEnabled(Theme::instance().textScale() != 1); };
+    connect(&Theme::instance(), &Theme::changed, normal, updateNormal);
+    updateNormal();
     menu.addAction(tr("Light or &dark"), platformKeys(Qt::CTRL | Qt::Key_T), this, toggleTheme);
     addAccessibilityMenu(menu, *m_pages.lab()->announcer());
     addLanguageMenu(menu, &m_window);
@@ -224,17 +246,20 @@ void MainMenu::fillClassMenu(QMenu& menu)
     menu.addAction(tr("&Join a class…"), &teaching, [&teaching] { teaching.joinClass(); });
     menu.addAction(tr("Save my &certificate…"), &teaching.day(), &CourseDay::saveCertificate);
     menu.addSeparator();
-    auto* present = menu.addAction(tr("&Present on a projector"), &teaching, &Teaching::present);
+    auto* present = showOn(openLabPages | PageKind::Start | PageKind::Class,
+        menu.addAction(tr("&Present on a projector"), &teaching, &Teaching::present));
     if (hasCapability(Capability::Windows)) // in a browser, F5 reloads the page
         present->setShortcut(Qt::Key_F5);
-    menu.addAction(tr("Save as sli&des…"), &teaching.presentations(), &PresentationLauncher::saveSlides);
+    showOn(PageKind::Start | PageKind::Exercise,
+        menu.addAction(tr("Save as sli&des…"), &teaching.presentations(), &PresentationLauncher::saveSlides));
 }
 
 void MainMenu::fillHelpMenu(QMenu& menu)
 {
     menu.addAction(tr("&Where am I?"), platformKeys(QKeySequence::HelpContents), this,
         [this] { showHelpForCurrentPage(m_pages, m_window.labOpener()); });
-    menu.addAction(tr("&Manual"), this, [this] { showManual(&m_window); })
+    menu.addAction(tr("&Manual"), this,
+            [this] { showManual(&m_window, QString::fromLatin1(manualPageFor(currentPageKind(m_pages)))); })
         ->setVisible(hasCapability(Capability::Folders));
     menu.addAction(tr("&Glossary"), this, [this] { showGlossary(&m_window); });
     menu.addAction(tr("&Keyboard shortcuts"), platformKeys(Qt::SHIFT | Qt::Key_F1), this,
@@ -242,6 +267,20 @@ void MainMenu::fillHelpMenu(QMenu& menu)
     menu.addSeparator();
     menu.addAction(tr("&About HA Lab"), this, [this] { showAbout(&m_window); });
     menu.addAction(tr("About &Qt"), this, [this] { showAboutQt(&m_window); });
+}
+
+void MainMenu::saveTopologyImage(const QString& format)
+{
+    if (m_pageKind == PageKind::Design)
+        return saveImageAs(m_window, format, [this](const QString& path) {
+            const auto& state = m_pages.lab()->cluster()->editing().state();
+            lab::Exercise design;
+            design.nodes = state.nodes;
+            design.site = state.design.site;
+            return writeDesignImage(design, path);
+        });
+    auto* topology = m_pages.currentWidget()->findChild<RunPanes*>()->topology();
+    saveImageAs(*topology, format, [topology](const QString& path) { return writeTopologyImage(*topology, path); });
 }
 
 void MainMenu::toggleTable()
@@ -252,8 +291,6 @@ void MainMenu::toggleTable()
         recording->panes()->toggleTable();
     else if (auto* watchPage = qobject_cast<WatchPage*>(page))
         watchPage->panes()->toggleTable();
-    else if (auto* classPage = qobject_cast<ClassPage*>(page))
-        classPage->toggleTable();
 }
 
 void MainMenu::find()
@@ -268,18 +305,13 @@ void MainMenu::find()
 
 void MainMenu::updateForCurrentPage()
 {
-    const bool isInLab = m_pages.isInLab();
-    const bool isCluster = isInLab && m_pages.lab()->cluster()->isCluster();
-    m_bar.setVisible(!isInLab);
-    m_labMenu->setTitle(isCluster ? tr("&Cluster") : tr("&Exercise"));
-    for (auto* action : m_exerciseActions) {
-        action->setVisible(!isCluster);
-        action->setEnabled(!isCluster);
-    }
-    for (auto* action : m_clusterActions) {
-        action->setVisible(isCluster);
-        action->setEnabled(isCluster);
-    }
+    const PageKind kind = currentPageKind(m_pages);
+    if (std::exchange(m_pageKind, kind) == kind)
+        return;
+    m_bar.setVisible(!m_pages.isInLab());
+    m_labMenu->setTitle(kind == PageKind::Design ? tr("&Cluster") : tr("&Exercise"));
+    for (const auto& [action, pages] : m_pagesOfActions.asKeyValueRange())
+        action->setVisible(pages.testFlag(kind));
 }
 
 } // namespace halab::app

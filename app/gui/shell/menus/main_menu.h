@@ -1,7 +1,11 @@
 #pragma once
 
-#include <QList>
+#include "gui/shell/page_kind.h"
+
+#include <QMap>
 #include <QObject>
+
+#include <optional>
 
 class QAction;
 class QMenu;
@@ -10,14 +14,16 @@ class QMenuBar;
 namespace halab::app {
 
 class MainWindow;
-class WindowPages;
 
-/// Builds the window's menus and their shortcuts. In a small window, the menus move behind a button in the lab header.
+/// Builds the window's menus and their shortcuts. A menu shows only the entries that apply to the current page. In a
+/// lab, the menus are behind a button in its header.
 class MainMenu : public QObject {
     Q_OBJECT
 
 public:
     explicit MainMenu(MainWindow& window);
+
+    bool dependsOnPage(QAction* action) const { return m_pagesOfActions.contains(action); }
 
 private:
     void fillFileMenu(QMenu& menu);
@@ -25,8 +31,9 @@ private:
     void fillViewMenu(QMenu& menu);
     void fillClassMenu(QMenu& menu);
     void fillHelpMenu(QMenu& menu);
-    /// Wraps `action` in a callable that runs it only while a lab is shown.
-    template <class Action> auto onlyInLab(Action action);
+    /// Offers `action` and its shortcut only on these pages. Returns `action`.
+    QAction* showOn(PageKinds pages, QAction* action);
+    void saveTopologyImage(const QString& format);
     void toggleTable();
     /// Focuses the event filter if a lab is shown, and otherwise the search field of the start page.
     void find();
@@ -36,8 +43,8 @@ private:
     WindowPages& m_pages;
     QMenuBar& m_bar;
     QMenu* m_labMenu = nullptr;
-    /// The actions that apply only to exercises, and those that apply only to a user's own cluster.
-    QList<QAction*> m_exerciseActions, m_clusterActions;
+    QMap<QAction*, PageKinds> m_pagesOfActions;
+    std::optional<PageKind> m_pageKind; ///< The page for which the menus were last updated.
 };
 
 } // namespace halab::app

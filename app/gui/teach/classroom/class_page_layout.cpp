@@ -22,6 +22,7 @@
 #include <QLabel>
 #include <QPushButton>
 #include <QScrollArea>
+#include <QShortcut>
 #include <QToolButton>
 #include <QVBoxLayout>
 
@@ -236,6 +237,7 @@ void ClassPage::addFilterButtons(QVBoxLayout& column)
     m_asTable->setText(tr("Table"));
     m_asTable->setToolTip(tr("Show the seats as a table that you can sort (Ctrl+L)"));
     connect(m_asTable, &QToolButton::clicked, this, &ClassPage::toggleTable);
+    connect(new QShortcut(Qt::CTRL | Qt::Key_L, this), &QShortcut::activated, this, &ClassPage::toggleTable);
     chips->addWidget(m_asTable);
     column.addLayout(chips);
 }

@@ -109,6 +109,19 @@ void styleManualTables(QTextDocument& document)
 
 } // namespace
 
+QString readManualPage(const QDir& folder, const QString& path)
+{
+    QFile file(folder.filePath(path));
+    return file.open(QIODevice::ReadOnly) ? QString::fromUtf8(file.read(manualPageBytesMax)) : QString();
+}
+
+void setManualMarkdown(QTextDocument& document, QString markdown)
+{
+    static const QRegularExpression comment(QStringLiteral("^<!--.*-->$"), QRegularExpression::MultilineOption);
+    document.setMarkdown(markdown.remove(comment),
+        QTextDocument::MarkdownFeatures(QTextDocument::MarkdownDialectGitHub) | QTextDocument::MarkdownNoHTML);
+}
+
 ManualView::ManualView(const QString& folder, QWidget* parent)
     : QTextBrowser(parent)
     , m_folder(folder)
@@ -122,10 +135,7 @@ ManualView::ManualView(const QString& folder, QWidget* parent)
         loadPage(m_page);
         verticalScrollBar()->setValue(position);
     });
-    visit(QStringLiteral("README.md"), {});
 }
-
-void ManualView::showContents() { visit(QStringLiteral("README.md"), QStringLiteral("manual")); }
 
 void ManualView::followLink(const QUrl& link)
 {
@@ -188,19 +198,16 @@ void ManualView::visit(const QString& page, const QString& heading)
 
 void ManualView::loadPage(const QString& page)
 {
-    static const QRegularExpression comment(QStringLiteral("^<!--.*-->$"), QRegularExpression::MultilineOption);
     m_page = page;
     auto& text = *document();
     text.clear(); // also drops the images, whose names are relative to the previous page
     QTextCursor edit(&text);
     edit.beginEditBlock(); // lays the page out once, at the end
-    QFile file(m_folder.filePath(page));
-    if (!file.open(QIODevice::ReadOnly)) {
+    if (const auto content = readManualPage(m_folder, page); content.isEmpty()) {
         text.setPlainText(
             tr("The manual's page %1 cannot be read. Install HA Lab again to restore it.").arg(sanitizeLine(page)));
-    } else if (auto content = QString::fromUtf8(file.read(manualPageBytesMax)); page.endsWith(u".md")) {
-        text.setMarkdown(content.remove(comment),
-            QTextDocument::MarkdownFeatures(QTextDocument::MarkdownDialectGitHub) | QTextDocument::MarkdownNoHTML);
+    } else if (page.endsWith(u".md")) {
+        setManualMarkdown(text, content);
     } else { // a lab's file or the licence
         QTextCharFormat format;
         format.setFont(Theme::mono());

@@ -8,16 +8,19 @@
 
 namespace halab::app {
 
+/// Returns the text of a file of the manual, or an empty string if it cannot be read.
+QString readManualPage(const QDir& folder, const QString& path);
+void setManualMarkdown(QTextDocument& document, QString markdown);
+
 class ManualView : public QTextBrowser {
     Q_OBJECT
 
 public:
-    /// `folder` has the layout of the source tree: README.md and docs/. The view starts at the README, and reads no
-    /// file outside the folder.
+    /// `folder` has the layout of the source tree: README.md and docs/. The view reads no file outside it.
     explicit ManualView(const QString& folder, QWidget* parent = nullptr);
 
-    /// Shows the README's table of all pages.
-    void showContents();
+    /// Shows the page with this path in the manual's folder, from the heading with this anchor.
+    void visit(const QString& page, const QString& heading = {});
     /// Follows a link of the current page. Links to the web are passed to the user's browser.
     void followLink(const QUrl& link);
     /// Returns to the page and position from which the last link was followed.
@@ -44,7 +47,6 @@ private:
     /// Returns the path that `link` names, relative to the manual's folder. Returns an empty string if it leads
     /// outside.
     QString resolvePath(const QUrl& link) const;
-    void visit(const QString& page, const QString& heading);
     void loadPage(const QString& page);
     void fitImages();
 

@@ -3,6 +3,7 @@
 #include "common/data_folder.h"
 #include "gui/kit/theme/theme.h"
 #include "gui/kit/widgets/message.h"
+#include "gui/views/manual/manual_contents.h"
 #include "gui/views/manual/manual_view.h"
 
 #include <QCoreApplication>
@@ -13,6 +14,7 @@
 #include <QPushButton>
 #include <QScreen>
 #include <QShortcut>
+#include <QStyle>
 #include <QVBoxLayout>
 
 namespace halab::app {
@@ -25,69 +27,78 @@ class ManualWindow : public QDialog {
 public:
     ManualWindow(const QString& folder, QWidget* parent)
         : QDialog(parent, Qt::Window)
+        , m_search(new QLineEdit(this))
+        , m_notFound(new QLabel(tr("No page has this text."), this))
+        , m_contents(new ManualContents(folder, this))
         , m_view(new ManualView(folder, this))
     {
         setAttribute(Qt::WA_DeleteOnClose);
         setWindowTitle(tr("Manual"));
-        auto* toolbar = new QHBoxLayout;
-        addNavigation(*toolbar);
-        toolbar->addStretch(1);
-        addSearch(*toolbar);
-        auto* column = new QVBoxLayout(this);
-        column->addLayout(toolbar);
-        column->addWidget(m_view, 1);
-        resize((QSize(70, 60) * Theme::letter()).boundedTo(parent->screen()->availableSize() * 0.9));
+        auto* sidebar = new QVBoxLayout;
+        sidebar->addWidget(makeBackButton());
+        sidebar->addWidget(m_search);
+        sidebar->addWidget(m_notFound);
+        sidebar->addWidget(m_contents, 1);
+        auto* row = new QHBoxLayout(this);
+        row->addLayout(sidebar, 1);
+        row->addWidget(m_view, 3);
+        setUpSearch();
+        connect(m_contents, &ManualContents::pageChosen, this, [this](const QString& page) {
+            m_view->visit(page);
+            m_view->findNext(m_search->text());
+        });
+        connect(m_view, &ManualView::pageChanged, this, [this] { m_contents->markPage(m_view->page()); });
+        const QRect area = parent->screen()->availableGeometry(); // the margin leaves room for the title bar
+        const QSize size = (QSize(90, 60) * Theme::letter()).boundedTo(area.size() * 0.85);
+        setGeometry(QStyle::alignedRect(Qt::LeftToRight, Qt::AlignCenter, size, area));
         m_view->setFocus();
     }
 
 private:
-    void addNavigation(QHBoxLayout& toolbar)
+    QPushButton* makeBackButton()
     {
         auto* back = new QPushButton(tr("Back"), this);
         back->setObjectName(QStringLiteral("manualBack"));
         back->setShortcut(Qt::ALT | Qt::Key_Left);
-        back->setEnabled(false);
+        back->setAutoDefault(false); // Enter in the search field must not press it
         connect(back, &QPushButton::clicked, m_view, &ManualView::goBack);
         connect(m_view, &ManualView::pageChanged, back, &QWidget::setEnabled);
-
-        auto* contents = new QPushButton(tr("Contents"), this);
-        contents->setObjectName(QStringLiteral("manualContents"));
-        connect(contents, &QPushButton::clicked, m_view, &ManualView::showContents);
-
-        for (auto* button : {back, contents}) {
-            button->setAutoDefault(false); // Enter in the search field must not press a button
-            toolbar.addWidget(button);
-        }
+        return back;
     }
 
-    void addSearch(QHBoxLayout& toolbar)
+    void setUpSearch()
     {
-        auto* notFound = new QLabel(tr("Not on this page"), this);
-        notFound->setObjectName(QStringLiteral("manualNotFound"));
-        notFound->hide();
-        auto* search = new QLineEdit(this);
-        search->setObjectName(QStringLiteral("manualSearch"));
-        search->setPlaceholderText(tr("Find on this page"));
-        search->setAccessibleName(search->placeholderText());
-        connect(search, &QLineEdit::returnPressed, this, [this, search, notFound] {
-            notFound->setVisible(!search->text().isEmpty() && !m_view->findNext(search->text()));
+        m_notFound->setObjectName(QStringLiteral("manualNotFound"));
+        m_notFound->setWordWrap(true);
+        m_notFound->hide();
+        m_search->setObjectName(QStringLiteral("manualSearch"));
+        m_search->setPlaceholderText(tr("Search all pages"));
+        m_search->setAccessibleName(m_search->placeholderText());
+        m_search->setClearButtonEnabled(true);
+        connect(m_search, &QLineEdit::textChanged, this, [this](const QString& text) {
+            m_contents->search(text);
+            m_contents->markPage(m_view->page());
+            m_notFound->setVisible(m_contents->count() == 0);
         });
-        connect(search, &QLineEdit::textChanged, notFound, &QWidget::hide);
-        connect(m_view, &ManualView::pageChanged, notFound, &QWidget::hide);
-        connect(new QShortcut(QKeySequence::Find, this), &QShortcut::activated, search, [search] {
-            search->setFocus(Qt::ShortcutFocusReason);
-            search->selectAll();
+        connect(m_search, &QLineEdit::returnPressed, this, [this] {
+            if (!m_search->text().isEmpty() && !m_view->findNext(m_search->text()))
+                m_contents->setCurrentRow(0);
         });
-        toolbar.addWidget(notFound);
-        toolbar.addWidget(search, 1);
+        connect(new QShortcut(QKeySequence::Find, this), &QShortcut::activated, m_search, [this] {
+            m_search->setFocus(Qt::ShortcutFocusReason);
+            m_search->selectAll();
+        });
     }
 
+    QLineEdit* m_search;
+    QLabel* m_notFound;
+    ManualContents* m_contents;
     ManualView* m_view;
 };
 
 } // namespace
 
-void showManual(QWidget* parent)
+void showManual(QWidget* parent, const QString& page)
 {
     const auto name = QStringLiteral("manual");
     auto* window = parent->findChild<QDialog*>(name);
@@ -101,6 +112,8 @@ void showManual(QWidget* parent)
         window = new ManualWindow(folder, parent);
         window->setObjectName(name);
     }
+    if (auto* view = window->findChild<ManualView*>(); view->page() != page)
+        view->visit(page);
     window->show();
     window->raise();
     window->activateWindow();
