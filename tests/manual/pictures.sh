@@ -6,7 +6,7 @@
 #
 # The tests do not reach the moments of these screenshots. Take them from the real window, at 1366 × 820:
 # - start: the start page without any progress
-# - weak-spots, export: "Start cluster" with one Alertmanager, and its export after "Fix it"
+# - weak-spots, designer, export: the tutorial's cluster before "Fix it", with InstanceDown selected, and its export
 # - drill: the finished drill of docs/examples/monitoring
 # - terminal: `halab run 2` at its first pause, in a terminal of 110 × 39
 set -euo pipefail
