@@ -11,6 +11,7 @@
 #include "gui/teach/classroom/class_page.h"
 #include "gui/teach/classroom/teacher_strip.h"
 #include "support/real_time.h"
+#include "support/sweep.h"
 #include "support/voting_phone.h"
 
 #include <QDir>
