@@ -279,6 +279,26 @@ private Q_SLOTS:
         QCOMPARE(ofBytes, (std::vector<std::pair<EventId, std::string>>{{one, "AA"}, {two, "BBB"}, {0, "C"}}));
         QCOMPARE(pen.currentCause(), EventId(0));
     }
+
+    void connectionThatIsResetBeforeItIsAcceptedKeepsItsCause()
+    {
+        Lab lab("loopback");
+        std::optional<EventId> ofAccept;
+        const auto listener = *lab.b.network().listen(port(9001), [&](auto) { ofAccept = lab.b.trace().currentCause(); });
+        lab.world->pause("b");
+        const auto cause = lab.a.trace().record("one");
+        bool isDialed = false;
+        Call call;
+        {
+            const auto because = lab.a.trace().because(cause);
+            // The callback drops the stream, which resets it.
+            call = lab.a.network().dial(lab.at(lab.b, 9001), 5s, [&](const auto&) { isDialed = true; });
+        }
+        QVERIFY(lab.until([&] { return isDialed; }));
+        lab.world->resume("b");
+        QVERIFY(lab.until([&] { return ofAccept.has_value(); }));
+        QCOMPARE(*ofAccept, cause);
+    }
 };
 
 HALAB_REAL_TIME_TEST(NetworkTest, "network")

@@ -40,13 +40,14 @@ protected:
         const auto callback = m_accepted; // it may destroy the listener
         const std::weak_ptr<char> alive = m_alive;
         for (int i = 0; i < acceptsInARow && !alive.expired() && m_fd && !m_place.gate->isClosed(); ++i) {
-            Descriptor fd(::accept4(m_fd.get(), nullptr, nullptr, SOCK_NONBLOCK | SOCK_CLOEXEC));
+            SystemAddress caller; // getpeername() would fail if the caller has already reset the connection
+            Descriptor fd(::accept4(m_fd.get(), caller.get(), &caller.size, SOCK_NONBLOCK | SOCK_CLOEXEC));
             if (!fd && (errno == EMFILE || errno == ENFILE))
                 return rest();
             if (!fd)
                 return;
             const auto local = localAddress(fd.get());
-            const auto peer = peerAddress(fd.get());
+            const auto peer = caller.value();
             auto in = m_fabric.causes().find(peer, local);
             auto out = m_fabric.causes().find(local, peer);
             const Trace::Because because(m_fabric.trace(), in ? in->opened : 0);
