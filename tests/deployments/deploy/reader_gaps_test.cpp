@@ -89,7 +89,7 @@ void addContainerRows()
         "passed-over configuration Dockerfile:2");
     addGapRow("changes that nobody names",
         composeFilesWith({}, {{"compose.live.yaml", "services:\n  horn: {scale: 2}\n"}}),
-        "passed-over other compose.live.yaml:0");
+        "passed-over other compose.live.yaml:2");
     addGapRow("a name alone", {{"compose.yaml", "services:\n  prometheus: {image: '${IMAGE}'}\n"}},
         "passed-over other compose.yaml:2");
     addGapRow("a copy",

@@ -72,7 +72,7 @@ MainMenu::MainMenu(MainWindow& window)
     fillLabMenu(*m_labMenu);
     showOn(labPages, m_labMenu->menuAction());
     auto* timeMenu = m_pages.lab()->header()->timeMenu();
-    m_bar.addAction(showOn(labPages, timeMenu->menuAction()));
+    m_bar.addActions({showOn(labPages, timeMenu->menuAction())});
     for (auto* action : timeMenu->actions())
         showOn(labPages, action);
     fillViewMenu(*m_bar.addMenu(tr("&View")));
@@ -197,15 +197,12 @@ void MainMenu::fillLabMenu(QMenu& menu)
 void MainMenu::fillViewMenu(QMenu& menu)
 {
     auto* lab = m_pages.lab();
-    const auto addPane = [&](const QString& text, Qt::Key key, const char* id) {
-        showOn(labPages, menu.addAction(text, platformKeys(Qt::CTRL | key), this, [lab, id] {
-            lab->showPage(QString::fromLatin1(id));
-        }));
-    };
-    addPane(tr("&Topology"), Qt::Key_1, "picture");
-    addPane(tr("Selected &node"), Qt::Key_2, "node");
-    addPane(tr("&Sequence"), Qt::Key_3, "sequence");
-    addPane(tr("&Events"), Qt::Key_4, "events");
+    const auto pageOpener = [lab](const char* id) { return [lab, id] { lab->showPage(QString::fromLatin1(id)); }; };
+    showOn(labPages, menu.addAction(tr("&Topology"), platformKeys(Qt::CTRL | Qt::Key_1), this, pageOpener("picture")));
+    showOn(
+        labPages, menu.addAction(tr("Selected &node"), platformKeys(Qt::CTRL | Qt::Key_2), this, pageOpener("node")));
+    showOn(labPages, menu.addAction(tr("&Sequence"), platformKeys(Qt::CTRL | Qt::Key_3), this, pageOpener("sequence")));
+    showOn(labPages, menu.addAction(tr("&Events"), platformKeys(Qt::CTRL | Qt::Key_4), this, pageOpener("events")));
     showOn(labPages,
         menu.addAction(tr("Prometheus e&xpression"), platformKeys(Qt::CTRL | Qt::SHIFT | Qt::Key_E), lab,
             &LabPage::showExpression));
