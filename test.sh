@@ -4,7 +4,7 @@
 #   ./test.sh                  the quick tier
 #   ./test.sh --all            all tiers; also unpacks the real programs into ~/.cache, and installs a browser
 #   ./test.sh -R '^lab\.'      the tests of both tiers that these arguments of ctest select
-#   ./test.sh --thorough       any of the above with whole sweeps instead of samples. --all then adds the soak test
+#   ./test.sh --thorough       any of the above with whole sweeps instead of samples. --all then adds the slowest sweeps
 #   ./test.sh --preset=asan    any of the above with another preset than `quick`
 #
 # The last line is the summary. Before it, the run lists what was skipped and the command that would supply it.

@@ -71,16 +71,16 @@ private Q_SLOTS:
         for (const QString stage : {"native", "web", "oracle"})
             staged << selectedBy("$(select_ci_stage " + stage + "; echo \"${stage_arguments[@]}\")");
         staged.sort();
-        QCOMPARE(staged, selectedBy("--all", "LC_ALL=C sort"));
+        QCOMPARE(staged, selectedBy("--all --thorough", "LC_ALL=C sort"));
     }
 
     static void everyTestHasExactlyOneTierLabel()
     {
         QStringList labelled;
         for (const QString label : {"quick", "extended", "slow", "external", "vectors"})
-            labelled << selectedBy("--all -L " + label);
+            labelled << selectedBy("--all --thorough -L " + label);
         labelled.sort();
-        QCOMPARE(labelled, selectedBy("--all", "LC_ALL=C sort"));
+        QCOMPARE(labelled, selectedBy("--all --thorough", "LC_ALL=C sort"));
     }
 };
 

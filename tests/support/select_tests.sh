@@ -2,7 +2,9 @@
 # shellcheck shell=bash disable=SC2034
 
 subset_tests='[.]quick[0-9]*$' # each repeats some functions of a class outside the quick tier
-soak_tests='^app[.]window_memory$' # takes minutes, and has no smaller sample
+# Without --thorough, --all leaves these out: sweeps whose smallest sample is still slow, and the middle releases.
+thorough_tests='^(app[.](window_memory|step_stage|talk|every_state)|lab[.]true_sentences|installed[.]nonsense|web[.]labs'
+thorough_tests+='|rootcause[.](design_sweep|drill_shortcuts|verdict_properties)|oracle[.].*_(0[.]28|2[.]53))$'
 
 # parse_test_arguments ARGUMENT...: sets `preset`, `thorough`, `ctest_arguments` and `tier`: quick, all or selection.
 parse_test_arguments() {
@@ -32,7 +34,7 @@ parse_test_arguments() {
     done
     [ "$tier" != quick ] || ctest_arguments+=(-L '^quick$')
     [ "$tier" != all ] || excluded+="|$subset_tests"
-    [ "$tier" != all ] || $thorough || excluded+="|$soak_tests"
+    [ "$tier" != all ] || $thorough || excluded+="|$thorough_tests"
     [ -z "$excluded" ] || ctest_arguments+=(-E "${excluded#|}")
 }
 
