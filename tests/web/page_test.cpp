@@ -87,8 +87,8 @@ private Q_SLOTS:
         QVERIFY(m_page->becomes("[...document.querySelectorAll('input')].some((one) => one.value === 'z')"));
         const auto menu = m_page->find("File", {QAccessible::MenuItem});
         m_page->clickAt(menu["x"].toDouble(), menu["y"].toDouble());
-        m_page->press("k", 'K'); // Copy a link
-        QVERIFY(m_page->waitForWidget("Open an exercise, a cluster or a recording first"));
+        m_page->press("n", 'N'); // New cluster
+        QVERIFY(m_page->waitForWidget("Start cluster"));
     }
 
     /// Clicking Cancel must stop a running drill, although the drill runs on the web page's only thread.
