@@ -54,7 +54,7 @@ namespace halab::app {
 
 namespace {
 
-/// The pages of a lab that hides nothing, and those of any lab.
+/// The lab pages without an unsolved incident. During one, drills, exports and recordings would reveal its cause.
 constexpr PageKinds openLabPages = PageKind::Exercise | PageKind::Design;
 constexpr PageKinds labPages = openLabPages | PageKind::OpenIncident;
 constexpr PageKinds topologyPages = labPages | PageKind::Recording | PageKind::LiveCluster;
@@ -207,8 +207,11 @@ void MainMenu::fillViewMenu(QMenu& menu)
         menu.addAction(tr("Prometheus e&xpression"), platformKeys(Qt::CTRL | Qt::SHIFT | Qt::Key_E), lab,
             &LabPage::showExpression));
     showOn(openLabPages,
-        menu.addAction(tr("&Why notifications were sent"), platformKeys(Qt::CTRL | Qt::SHIFT | Qt::Key_W),
-            &m_window.explainer(), &Explainer::explain));
+        menu.addAction(
+            tr("&Why notifications were sent"), platformKeys(Qt::CTRL | Qt::SHIFT | Qt::Key_W), this, [this] {
+                if (!m_window.controller().refuseDuringIncident())
+                    m_window.explainer().explain();
+            }));
     showOn(PageKind::Exercise,
         menu.addAction(tr("Deta&ils"), platformKeys(Qt::Key_F7), this, [lab] { lab->setDetails(!lab->hasDetails()); }));
     showOn(topologyPages,
