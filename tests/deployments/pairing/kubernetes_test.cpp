@@ -170,8 +170,9 @@ const std::vector<PodCase> patchedPods{
     {"labels and annotations of a claim", "deployments",
         {{"kind: PersistentVolumeClaim\nmetadata:\n",
             "kind: PersistentVolumeClaim\nmetadata:\n  labels: {backup: daily}\n"
-            "  annotations: {owner: quay, pv.kubernetes.io/bind-completed: 'yes'}\n"}},
-        {"name: prometheus-2\n  namespace: harbour\n  labels:\n    backup: daily\n  annotations:\n    owner: "
+            "  annotations: {app.kubernetes.io/part-of: quay, pv.kubernetes.io/bind-completed: 'yes'}\n"}},
+        {"name: prometheus-2\n  namespace: harbour\n  labels:\n    backup: daily\n  annotations:\n    "
+         "app.kubernetes.io/part-of: "
          "quay\nspec:"}},
     {"kustomization with a chart", "deployments",
         {{"+kustomization.yaml", "resources: [monitoring.yaml]\nhelmCharts: [{name: redis}]\n"}},

@@ -35,8 +35,12 @@ std::string formatCommonPod(const KubernetesWorkload& workload)
 /// the state of the original are left out.
 std::string formatMetadataOfCopy(yaml::Node metadata)
 {
-    std::erase_if(ensureMember(metadata, "annotations").members,
-        [](const yaml::Member& annotation) { return annotation.key.scalar.contains(".kubernetes.io/"); });
+    static const std::vector<std::string> statePrefixes{"pv.kubernetes.io/", "volume.kubernetes.io/",
+        "deployment.kubernetes.io/", "kubectl.kubernetes.io/last-applied-configuration"};
+    std::erase_if(ensureMember(metadata, "annotations").members, [](const yaml::Member& annotation) {
+        return std::ranges::any_of(
+            statePrefixes, [&](const std::string& prefix) { return annotation.key.scalar.starts_with(prefix); });
+    });
     std::erase_if(metadata.members, [](const yaml::Member& member) {
         return (member.key.scalar != "labels" && member.key.scalar != "annotations") || member.value.members.empty();
     });
