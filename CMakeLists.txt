@@ -1,5 +1,5 @@
 cmake_minimum_required(VERSION 4.4)
-project(halab VERSION 1.6.0 LANGUAGES CXX
+project(halab VERSION 1.7.0 LANGUAGES CXX
     DESCRIPTION "Learn how Prometheus and Alertmanager stay available")
 
 set(CMAKE_CXX_STANDARD 23)
