@@ -1,12 +1,12 @@
 #include "cli/demo_flags.h"
 
 #include "cli/commands.h"
+#include "cli/demo_printer.h"
 #include "cli/lab_play.h"
 #include "cli/slides_request.h"
-#include "cli/talk_printer.h"
+#include "common/command_line.h"
 #include "common/labs/lab_opening.h"
 #include "common/output/output_file.h"
-#include "common/terminal.h"
 
 #include <QString>
 
@@ -58,10 +58,8 @@ int DemoFlags::run(const std::vector<std::string>& names, const lab::SessionOpti
     const std::string& language, bool skipsIdleTime) const
 {
     const auto talk = planNamedTalk(names, options.timing);
-    if (!talk) {
-        terminal::error("halab run", talk.error().toString());
-        return exitUnknown;
-    }
+    if (!talk)
+        return reportCommandError("halab run", talk.error().toString());
     if (m_presents)
         return presentInWindow(names, options, language);
     for (const auto& part : talk->parts) {

@@ -5,6 +5,7 @@
 #include "base/text_wrap.h"
 #include "cli/lab_play.h"
 #include "cli/text_chart.h"
+#include "common/command_line.h"
 #include "common/demo/demo_player.h"
 #include "common/demo/scene_card.h"
 #include "common/lab_time.h"
@@ -198,6 +199,9 @@ std::vector<std::string> DemoFormatter::format(const PlayedScene& played, int co
     return out;
 }
 
+namespace {
+
+/// Plays the demo of the lab in `options` and prints it. Returns the exit code.
 int printDemo(const lab::SessionOptions& options, bool skipsIdleTime)
 {
     const bool hasColour = terminal::supportsColour();
@@ -207,10 +211,8 @@ int printDemo(const lab::SessionOptions& options, bool skipsIdleTime)
         for (const auto& line : formatter.format(played, terminal::columns().value_or(DemoFormatter::columnsMax)))
             terminal::colouredPage(redact::redactMessage(line, secrets) + '\n');
     }});
-    if (const auto status = player.open(options); !status) {
-        terminal::error("halab run", status.error().toString());
-        return exitUnknown;
-    }
+    if (const auto status = player.open(options); !status)
+        return reportCommandError("halab run", status.error().toString());
     if (skipsIdleTime)
         player.skipIdleTime();
     const auto& exercise = player.session().exercise();
@@ -232,6 +234,42 @@ int printDemo(const lab::SessionOptions& options, bool skipsIdleTime)
                 : player.failure().empty() ? "a check has not passed"
                                            : player.failure());
     return runner.hasFailed() || runner.isFinished() ? exitFail : exitUnknown;
+}
+
+void printTalkCard(const lab::Scene& card)
+{
+    const int columns = std::min(terminal::columns().value_or(DemoFormatter::columnsMax), DemoFormatter::columnsMax);
+    const auto print = [columns](const std::string& prefix, const std::string& text) {
+        if (text.empty())
+            return;
+        for (const auto& line : wrapText(labTextAsLine(text).toStdString(), columns - int(prefix.size())))
+            terminal::line(prefix + line);
+    };
+    terminal::line("");
+    print("== ", card.headline.empty() ? card.caption : card.headline);
+    print("   ", card.lead);
+    if (!card.headline.empty())
+        print("   ", card.caption);
+    for (const auto& line : card.lessons)
+        print("   ", line);
+    print("   ", card.details);
+}
+
+} // namespace
+
+int printTalk(const Talk& talk, lab::SessionOptions options, bool skipsIdleTime)
+{
+    for (const auto& part : talk.parts) {
+        for (const auto& card : part.cards)
+            printTalkCard(card);
+        if (part.labFolder.empty())
+            continue;
+        options.labFolder = part.labFolder;
+        options.timing = part.timing;
+        if (const int code = printDemo(options, skipsIdleTime); code != exitPass)
+            return code;
+    }
+    return exitPass;
 }
 
 } // namespace halab::app

@@ -4,6 +4,7 @@
 
 #include "cli/cluster_text.h"
 #include "common/demo/played_scene.h"
+#include "common/talk/talk.h"
 #include "lab/session.h"
 
 #include <string>
@@ -46,7 +47,8 @@ private:
     lab::StepChart m_previousChart;
 };
 
-/// Plays the demo of the lab in `options` and prints it. Returns the exit code.
-int printDemo(const lab::SessionOptions& options, bool skipsIdleTime);
+/// Prints the cards of `talk`, and plays its labs with `options`. Stops at the first demo that fails, and returns the
+/// exit code.
+int printTalk(const Talk& talk, lab::SessionOptions options, bool skipsIdleTime);
 
 } // namespace halab::app

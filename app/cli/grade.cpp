@@ -116,8 +116,7 @@ void print(const Run& run)
 /// The timing to grade with where none was named: the one that takes less time.
 std::string quickTiming(const lab::Exercise& exercise)
 {
-    const auto& all = exercise.timings;
-    return std::find(all.begin(), all.end(), "classroom") != all.end() ? "classroom" : all.front();
+    return std::ranges::contains(exercise.timings, "classroom") ? "classroom" : exercise.timings.front();
 }
 
 void gradeLab(const std::string& folder, const std::string& runtime, const lab::SessionOptions& asked, std::vector<Run>& runs,
@@ -125,21 +124,17 @@ void gradeLab(const std::string& folder, const std::string& runtime, const lab::
 {
     const auto machine = makeMachineHost();
     const auto exercise = lab::loadExercise(machine->host().disk(), folder, asked.timing);
-    if (!exercise) {
-        runs.push_back({.lab = folder, .runtime = {}, .timing = {}, .result = {.why = exercise.error().toString(), .guide = {}}});
-        return onGraded(runs.back());
-    }
-    if (exercise->isCluster()) {
-        const auto why = "this lab is a cluster without steps, so there is nothing to grade";
-        runs.push_back({.lab = exercise->id, .runtime = {}, .timing = {}, .result = {.why = why, .guide = {}}});
-        return onGraded(runs.back());
-    }
+    const auto refuse = [&](const std::string& name, const std::string& why) {
+        runs.push_back({.lab = name, .runtime = {}, .timing = {}, .result = {.why = why, .guide = {}}});
+        onGraded(runs.back());
+    };
+    if (!exercise)
+        return refuse(folder, exercise.error().toString());
+    if (exercise->isCluster())
+        return refuse(exercise->id, "this lab is a cluster without steps, so there is nothing to grade");
     const auto& all = exercise->runtimes;
-    if (runtime != "each" && !all.empty() && !lab::runsOn(all, runtime)) {
-        const auto why = "the lab runs on " + all.front() + " only, not on " + runtime;
-        runs.push_back({.lab = exercise->id, .runtime = {}, .timing = {}, .result = {.why = why, .guide = {}}});
-        return onGraded(runs.back());
-    }
+    if (runtime != "each" && !all.empty() && !lab::runsOn(all, runtime))
+        return refuse(exercise->id, "the lab runs on " + all.front() + " only, not on " + runtime);
     for (const auto& one : runtime == "each" ? all : std::vector{runtime}) {
         auto options = asked;
         options.labFolder = folder;
@@ -173,7 +168,7 @@ Run judgeRecording(const std::string& path)
     run.timing = recording->lab.timing;
     run.result.guide = (*grade)->guide();
     const auto& guide = run.result.guide;
-    run.result.code = guide.verdict == lab::ExerciseVerdict::Pass ? exitPass : guide.verdict == lab::ExerciseVerdict::Fail ? exitFail : exitUnknown;
+    run.result.code = exitCodeOf(guide.verdict);
     if (!guide.finished)
         run.result.why = "the recording was saved before the exercise was finished";
     else if (guide.score != recording->result.score)
@@ -181,11 +176,7 @@ Run judgeRecording(const std::string& path)
     return run;
 }
 
-int complain(const std::string& message)
-{
-    terminal::error("halab grade", message);
-    return exitUnknown;
-}
+int complain(const std::string& message) { return reportCommandError("halab grade", message); }
 
 /// What the exit code means, on standard error: whoever keeps only that hears why it is not 0.
 int concluded(const std::vector<Run>& runs)
@@ -234,13 +225,9 @@ int gradeLabs(const Arguments& arguments)
     opening.registerFlags(flags);
     flags.arguments("LAB", names, "Names of labs, their folders or their lab.yaml files.");
     addLabCompletions(flags, names);
-    if (const auto status = parseCommandLine(flags, arguments); !status)
-        return grade_detail::complain(status.error().toString() + ", try --help");
+    if (const auto code = parseOrPrintUsage("halab grade", flags, arguments))
+        return *code;
     options.part = lab::labPartNamed(part);
-    if (flags.helpWanted()) {
-        terminal::page(flags.help());
-        return 0;
-    }
     if (names.empty() && recording.empty())
         return grade_detail::complain("at least one LAB is needed, try --help");
     options.seed = static_cast<std::uint64_t>(seed);

@@ -49,11 +49,6 @@ private:
     int m_done = -1;
 };
 
-ExitCode codeOf(lab::ExerciseVerdict verdict)
-{
-    return verdict == lab::ExerciseVerdict::Pass ? exitPass : verdict == lab::ExerciseVerdict::Fail ? exitFail : exitUnknown;
-}
-
 PlayResult resultOf(lab::Session& session, const PlayOptions& options, std::string why)
 {
     PlayResult out;
@@ -70,16 +65,24 @@ PlayResult resultOf(lab::Session& session, const PlayOptions& options, std::stri
             out.why.clear();
         return out;
     }
-    if (!out.why.empty() || !runner.isReady())
-        out.code = runner.hasFailed() ? exitFail : exitUnknown;
-    else if (!runner.isFinished())
+    if (!out.why.empty() || !runner.isReady() || !runner.isFinished())
         out.code = runner.hasFailed() ? exitFail : exitUnknown;
     else
-        out.code = codeOf(options.everyCheck ? runner.worst() : runner.verdict());
+        out.code = exitCodeOf(options.everyCheck ? runner.worst() : runner.verdict());
     return out;
 }
 
 } // namespace lab_play_detail
+
+ExitCode exitCodeOf(lab::ExerciseVerdict verdict)
+{
+    return verdict == lab::ExerciseVerdict::Pass ? exitPass : verdict == lab::ExerciseVerdict::Fail ? exitFail : exitUnknown;
+}
+
+const char* verdictMark(lab::ExerciseVerdict verdict)
+{
+    return verdict == lab::ExerciseVerdict::Pass ? "✔" : verdict == lab::ExerciseVerdict::Fail ? "✖" : "○";
+}
 
 ExitCode judgeEndedRun(lab::Session& session) { return lab_play_detail::resultOf(session, {}, {}).code; }
 
@@ -107,10 +110,9 @@ PlayResult play(lab::Session& session, const PlayOptions& options)
     while (!runner.isFinished()) {
         if (options.solve)
             solving.go();
-        const bool lookOften = options.solve;
         session.world().runUntil(
             [&] {
-                if (lookOften)
+                if (options.solve)
                     solving.go();
                 return wasInterrupted() || runner.isFinished();
             },

@@ -34,6 +34,9 @@ struct PlayResult {
 /// its own; with `solve` it only has to get ready.
 PlayResult play(lab::Session& session, const PlayOptions& options);
 
+ExitCode exitCodeOf(lab::ExerciseVerdict verdict);
+/// Returns "✔", "✖" or "○".
+const char* verdictMark(lab::ExerciseVerdict verdict);
 /// Returns the exit code for a run that a student has finished or left.
 ExitCode judgeEndedRun(lab::Session& session);
 

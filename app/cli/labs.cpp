@@ -154,10 +154,9 @@ int printSearchResults(const lab::Course& course, const std::string& query)
         }
     }
     const auto result = searchLabs(labs, QString::fromStdString(query));
-    if (result.matches.isEmpty()) {
-        terminal::error("halab labs", "no lab matches '" + query + "'\ntry other words; halab labs lists all labs");
-        return 1;
-    }
+    if (result.matches.isEmpty())
+        return reportCommandError(
+            "halab labs", "no lab matches '" + query + "'\ntry other words; halab labs lists all labs", 1);
     constexpr std::size_t symptomsShownMax = 5; // more would scroll the best match off a terminal of 24 rows
     std::vector<LabTableRow> rows;
     for (const auto& match : result.matches) {
@@ -175,13 +174,10 @@ int printSearchResults(const lab::Course& course, const std::string& query)
 
 void addLabCompletions(Flags& flags, const std::vector<std::string>& given, const std::vector<std::string>& arguments)
 {
-    const auto isGiven = [&given](const std::string& name) {
-        return std::find(given.begin(), given.end(), name) != given.end();
-    };
-    const auto offerLabs = [isGiven] {
+    const auto offerLabs = [&given] {
         std::vector<Flags::Offer> offers;
         for (const auto& summary : allLabs())
-            if (!isGiven(summary.id))
+            if (!std::ranges::contains(given, summary.id))
                 offers.push_back({summary.id, escapeLineForDisplay(summary.title)});
         return offers;
     };
@@ -193,12 +189,12 @@ void addLabCompletions(Flags& flags, const std::vector<std::string>& given, cons
             ? offerLabs()
             : std::vector<Flags::Offer>();
     });
-    flags.offer("timing", [isGiven, &given] {
+    flags.offer("timing", [&given] {
         std::vector<Flags::Offer> offers;
         for (const auto& summary : allLabs()) {
             for (const auto& timing : summary.timings) {
-                const auto isTiming = [&](const Flags::Offer& offer) { return offer.word == timing; };
-                if ((given.empty() || isGiven(summary.id)) && std::none_of(offers.begin(), offers.end(), isTiming))
+                if ((given.empty() || std::ranges::contains(given, summary.id)) &&
+                    !std::ranges::contains(offers, timing, &Flags::Offer::word))
                     offers.push_back({escapeLineForDisplay(timing), {}});
             }
         }
@@ -213,20 +209,13 @@ int listLabs(const Arguments& arguments)
         "Lists the labs with their numbers, minutes and your progress, or finds a lab by its symptom. Other commands "
         "take a lab's number or name. Piped output has only names and titles. Exit code: 1 if no lab matches.");
     flags.arguments("WORD", words, "What you observe, such as: silences disappear after a restart.");
-    if (const auto status = parseCommandLine(flags, arguments); !status) {
-        terminal::error("halab labs", status.error().toString() + ", try --help");
-        return 2;
-    }
-    if (flags.helpWanted()) {
-        terminal::page(flags.help());
-        return 0;
-    }
+    if (const auto code = parseOrPrintUsage("halab labs", flags, arguments))
+        return *code;
     const auto course = loadCourseWithUserLabs();
-    if (course.chapters.empty()) {
-        terminal::error("halab labs",
-            "no labs found, neither next to this program nor in the data folders of this system; install HA Lab again");
-        return 1;
-    }
+    if (course.chapters.empty())
+        return reportCommandError("halab labs",
+            "no labs found, neither next to this program nor in the data folders of this system; install HA Lab again",
+            1);
     if (course.error)
         terminal::error("halab labs",
             "the labs are listed without chapters, because course.yaml cannot be read: " + course.error->toString());

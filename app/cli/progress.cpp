@@ -5,12 +5,12 @@
 #include "base/text.h"
 #include "cli/console/guide_commands.h"
 #include "cli/console/run_history.h"
+#include "cli/lab_play.h"
 #include "common/inline_markdown.h"
 #include "common/terminal.h"
 #include "exercise/code_blocks.h"
 #include "exercise/exercise.h"
 #include "exercise/snapshot.h"
-#include "lab/checks/judge.h"
 #include "lab/runner/runner.h"
 #include "redact/messages.h"
 
@@ -21,11 +21,6 @@
 namespace halab::app {
 
 namespace progress_detail {
-
-const char* mark(lab::ExerciseVerdict verdict)
-{
-    return verdict == lab::ExerciseVerdict::Pass ? "✔" : verdict == lab::ExerciseVerdict::Fail ? "✖" : "○";
-}
 
 /// Markdown's emphasis means nothing on a terminal.
 std::string plain(const std::string& text) { return stripInlineMarkdown(QString::fromStdString(text)).toStdString(); }
@@ -88,7 +83,7 @@ std::string lineOf(const lab::RoundView& round, const std::vector<lab::RoundView
     std::size_t width = 0;
     for (const auto& one : all)
         width = std::max(width, one.title.size());
-    auto out = std::string(mark(round.verdict)) + " " + round.title;
+    auto out = std::string(verdictMark(round.verdict)) + " " + round.title;
     if (round.notificationCount < 0)
         return out;
     out += std::string(width - round.title.size() + 2, ' ') + std::to_string(round.notificationCount) +
@@ -225,7 +220,7 @@ void Progress::steps(const lab::GuideView& guide)
                 check.text != before.second && !check.text.empty();
             if (check.verdict != before.first || newWord) {
                 const auto end = check.text.find('\n');
-                terminal::line("  " + std::string(progress_detail::mark(check.verdict)) + " " + check.title +
+                terminal::line("  " + std::string(verdictMark(check.verdict)) + " " + check.title +
                     (check.text.empty() ? "" : ": " + check.text.substr(0, end)));
                 if (end != std::string::npos)
                     terminal::lines("    - ", check.text.substr(end + 1));
@@ -301,11 +296,11 @@ void Progress::liveLine(const lab::GuideView& guide)
         const auto& step = guide.steps[static_cast<std::size_t>(guide.currentStep)];
         text += "  " + step.title;
         for (const auto& round : step.rounds)
-            text += " " + std::string(round.running ? "◷" : progress_detail::mark(round.verdict));
+            text += " " + std::string(round.running ? "◷" : verdictMark(round.verdict));
         for (const auto& check : step.checks) {
             if (!check.round.empty())
                 continue;
-            text += "  " + std::string(progress_detail::mark(check.verdict)) + " " + check.title;
+            text += "  " + std::string(verdictMark(check.verdict)) + " " + check.title;
             if (check.running && check.windowTo > Duration::zero())
                 text += " " + progress_detail::whole(check.elapsed) + " of " + progress_detail::whole(check.windowTo);
         }
@@ -331,7 +326,7 @@ void Progress::end()
             terminal::line("  " + progress_detail::lineOf(round, guide.steps[i].rounds));
         for (const auto& check : guide.steps[i].checks)
             if (check.round.empty())
-                terminal::line("  " + std::string(progress_detail::mark(check.verdict)) + " " + check.title +
+                terminal::line("  " + std::string(verdictMark(check.verdict)) + " " + check.title +
                     (check.text.empty() ? "" : ": " + check.text));
     }
     if (guide.finished)

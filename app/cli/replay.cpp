@@ -9,7 +9,6 @@
 #include "common/next_command.h"
 #include "common/recording_file.h"
 #include "common/terminal.h"
-#include "lab/checks/judge.h"
 #include "lab/recording/comparison.h"
 
 namespace halab::app {
@@ -21,19 +20,10 @@ constexpr char replayDescription[] =
     "from the file. No node is started. With --compare, it shows the points and times of two runs of the same lab side "
     "by side, and the first difference between them. Exit code: 0 success, 2 a file cannot be read.";
 
-int reportReplayError(const std::string& message)
-{
-    terminal::error("halab replay", message);
-    return exitUnknown;
-}
+int reportReplayError(const std::string& message) { return reportCommandError("halab replay", message); }
 
 /// Formats the time from `start` to `at` as "MM:SS.s".
 std::string formatReplayTime(Time at, Time start) { return formatRoundedClock(at - start, {.decimals = 1}); }
-
-const char* verdictSymbol(lab::ExerciseVerdict verdict)
-{
-    return verdict == lab::ExerciseVerdict::Pass ? "✔" : verdict == lab::ExerciseVerdict::Fail ? "✖" : "○";
-}
 
 void printRecordedStep(const lab::RecordedStepSummary& step, std::size_t number, Time start)
 {
@@ -49,7 +39,7 @@ void printRecordedStep(const lab::RecordedStepSummary& step, std::size_t number,
                 terminal::line("  ? " + question.prompt + " “" + question.answer + "”" +
                     (question.actualAnswer.empty() ? "" : "; it was " + question.actualAnswer));
         }
-        terminal::line("  " + std::string(verdictSymbol(check.verdict)) + " " + check.title + ", " +
+        terminal::line("  " + std::string(verdictMark(check.verdict)) + " " + check.title + ", " +
             std::to_string(check.earned) + " of " + std::to_string(check.points) +
             (check.text.empty() ? "" : ": " + check.text));
     }
@@ -73,7 +63,7 @@ void printRunSummary(const lab::RecordingSummary& summary)
 std::string formatComparedResult(const lab::ComparedCheck::Side& side)
 {
     const bool hasTime = side.verdict == lab::ExerciseVerdict::Pass && side.elapsed > Duration::zero();
-    return std::string(verdictSymbol(side.verdict)) + " " + std::to_string(side.earnedPoints) +
+    return std::string(verdictMark(side.verdict)) + " " + std::to_string(side.earnedPoints) +
         (hasTime ? " (" + formatHumanDuration(side.elapsed) + ")" : "");
 }
 
@@ -121,12 +111,8 @@ int replayRun(const Arguments& arguments)
     Flags flags("halab replay", replayDescription);
     flags.arguments("FILE", files, "A recording, saved by the window or by halab run --record.");
     flags.string("compare", comparePath, "Another recording of the same lab.");
-    if (const auto status = parseCommandLine(flags, arguments); !status)
-        return reportReplayError(status.error().toString() + ", try --help");
-    if (flags.helpWanted()) {
-        terminal::page(flags.help());
-        return 0;
-    }
+    if (const auto code = parseOrPrintUsage("halab replay", flags, arguments))
+        return *code;
     if (files.size() != 1)
         return reportReplayError("name exactly one FILE, try --help");
     const auto summary = loadRunSummary(files.front());

@@ -18,11 +18,7 @@ constexpr char reportDescription[] =
     "your predictions and answers, the events, the points with their reasons, and images of the topology at the "
     "important moments. No display is needed. Exit code: 0 success, 2 a report could not be written.";
 
-int printReportUsageError(const std::string& message)
-{
-    terminal::error("halab report", message);
-    return exitUnknown;
-}
+void printReportUsageError(const std::string& message) { terminal::error("halab report", message); }
 
 } // namespace
 
@@ -36,11 +32,8 @@ std::optional<ReportOptions> parseReportOptions(const Arguments& arguments, int&
     flags.string(
         "output", out.output, "Write only this file, which must end with .pdf or .html. For a single recording.");
     exitCode = exitUnknown;
-    if (const auto status = parseCommandLine(flags, arguments); !status) {
-        printReportUsageError(status.error().toString() + ", try --help");
-    } else if (flags.helpWanted()) {
-        terminal::page(flags.help());
-        exitCode = exitPass;
+    if (const auto code = parseOrPrintUsage("halab report", flags, arguments)) {
+        exitCode = *code;
     } else if (out.recordings.empty()) {
         printReportUsageError("at least one FILE is needed, try --help");
     } else if (!out.output.empty() && out.recordings.size() > 1) {

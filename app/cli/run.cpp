@@ -39,11 +39,7 @@ namespace halab::app {
 
 namespace {
 
-int reportRunError(const std::string& message)
-{
-    terminal::error("halab run", message);
-    return exitUnknown;
-}
+int reportRunError(const std::string& message) { return reportCommandError("halab run", message); }
 
 /// Returns the folder of the lab to run. If `names` holds deployment files or server addresses instead of a lab, first
 /// generates a lab from them. `notes` then receives remarks about the generated lab.
@@ -218,14 +214,10 @@ int runLab(const Arguments& arguments)
         "With --demo, --slides or --present, a track (main, hour, half-day, two-days) or several labs make one talk.");
     addLabCompletions(flags, labs);
     const double defaultSpeed = std::exchange(options.speed, 0); // the flag cannot be 0
-    if (const auto status = parseCommandLine(flags, arguments); !status)
-        return reportRunError(status.error().toString() + ", try --help");
+    if (const auto code = parseOrPrintUsage("halab run", flags, arguments))
+        return *code;
     const bool hasSpeed = options.speed > 0;
     options.speed = hasSpeed ? options.speed : defaultSpeed;
-    if (flags.helpWanted()) {
-        terminal::page(flags.help());
-        return 0;
-    }
     const bool isLesson = !solve && script.empty() && canPlayAtPrompt();
     options.part = part.empty() && (isLesson || demoFlags.isSet()) ? lab::LabPart::Short : lab::labPartNamed(part);
     if (labs.empty())

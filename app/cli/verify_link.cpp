@@ -2,6 +2,7 @@
 
 #include "base/text.h"
 #include "cli/lab_play.h"
+#include "common/command_line.h"
 #include "common/data_folder.h"
 #include "common/terminal.h"
 #include "share/link_description.h"
@@ -15,10 +16,8 @@ int verifyLink(const std::string& command, const std::string& text)
     const auto link = share::decodeLink(text);
     const auto playback =
         link.and_then([](const auto& parsed) { return runToCompletion(share::LinkPlayer(parsed, labsFolder())); });
-    if (!playback) {
-        terminal::error(command, playback.error().toString());
-        return exitUnknown;
-    }
+    if (!playback)
+        return reportCommandError(command, playback.error().toString());
     // Indented, so that link content cannot imitate the verdict.
     terminal::lines("  ", trimSpace(share::describeLink(*link)));
     for (const auto& [path, contents] : link->files)

@@ -1,6 +1,7 @@
 #include "common/command_line.h"
 
 #include "common/closest_word.h"
+#include "common/terminal.h"
 
 #include <algorithm>
 #include <string_view>
@@ -60,6 +61,22 @@ Status parseCommandLine(
     }
     message += formatSuggestion(message.substr(unknownFlag.size(), message.size() - unknownFlag.size() - 1), known);
     return status;
+}
+
+std::optional<int> parseOrPrintUsage(std::string_view command, Flags& flags, const std::vector<std::string>& arguments)
+{
+    if (const auto status = parseCommandLine(flags, arguments); !status)
+        return reportCommandError(command, status.error().toString() + ", try --help");
+    if (!flags.helpWanted())
+        return std::nullopt;
+    terminal::page(flags.help());
+    return 0;
+}
+
+int reportCommandError(std::string_view command, std::string_view message, int exitCode)
+{
+    terminal::error(command, message);
+    return exitCode;
 }
 
 } // namespace halab::app

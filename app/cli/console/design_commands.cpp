@@ -38,9 +38,8 @@ CommandResponse runRemoveCommand(lab::Session& session, const std::string& name)
 {
     const auto& exercise = session.exercise();
     const bool isMachineOrZone = exercise.site.machine(name) || std::ranges::count(exercise.site.zones, name) > 0;
-    return isMachineOrZone && !exercise.node(name)
-        ? applyTopologyChange(session, {.verb = lab::DesignEdit::remove, .name = name}, "Removed ")
-        : applyTopologyChange(session, {.verb = lab::DesignEdit::remove, .name = name}, {});
+    const char* successPrefix = isMachineOrZone && !exercise.node(name) ? "Removed " : "";
+    return applyTopologyChange(session, {.verb = lab::DesignEdit::remove, .name = name}, successPrefix);
 }
 
 CommandResponse runAddCommand(lab::Session& session, const std::string& word)

@@ -1,7 +1,6 @@
-#include "cli/console/log_command.h"
-
 #include "base/display_escape.h"
 #include "base/text.h"
+#include "cli/console/shared_commands.h"
 #include "common/line_filter.h"
 #include "host/vocabulary.h"
 #include "lab/runner/runner.h"

@@ -1,6 +1,6 @@
 #pragma once
 
-// The `halab run` commands that show a node's log, and show or change its configuration.
+// The `halab run` commands that show or change a node's configuration.
 
 #include "cli/console/command_set.h"
 
@@ -8,7 +8,7 @@
 
 namespace halab::app {
 
-/// Adds `log`, `show`, `set` and `flag`.
+/// Adds `show`, `set` and `flag`.
 void addNodeFileCommands(CommandSet& commands);
 
 /// Runs `edit NODE FILE YOUR-FILE`.

@@ -190,10 +190,8 @@ CommandResponse runSamplesCommand(const CommandCall& call)
             lines.push_back(data.error().message);
             continue;
         }
-        std::vector<json::Value> series;
-        series.reserve((*data)["result"].size());
-        for (std::size_t i = 0; i < (*data)["result"].size(); ++i)
-            series.push_back((*data)["result"].at(i));
+        const auto* result = (*data)["result"].array();
+        auto series = result != nullptr ? *result : std::vector<json::Value>();
         if (std::ranges::any_of(series, hasTarget)) // the servers' own samples would only distract then
             std::erase_if(series, std::not_fn(hasTarget));
         series.resize(std::min(series.size(), printedSeriesMax));

@@ -1,7 +1,6 @@
 #include "cli/console/shared_commands.h"
 
 #include "cli/console/guide_commands.h"
-#include "cli/console/log_command.h"
 #include "cli/console/node_files.h"
 #include "exercise/exercise.h"
 #include "lab/pilot/lesson_controller.h"

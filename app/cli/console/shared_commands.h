@@ -19,6 +19,7 @@ void addFaultCommands(CommandSet& commands);
 void addPageCommands(CommandSet& commands, const RunHistory& history);
 /// Adds `query`, `plot`, `samples` and `chart`.
 void addQueryCommands(CommandSet& commands);
+void addLogCommand(CommandSet& commands);
 void addSilenceCommands(CommandSet& commands);
 /// Adds the commands that change, save and export a cluster. `cluster` must outlive `commands`.
 void addDesignCommands(CommandSet& commands, ConsoleCluster& cluster);

@@ -135,9 +135,7 @@ CommandResponse saveSilences(const CommandCall& call)
     const auto node = call.words.size() > 2 ? call.usageError() : call.node();
     HALAB_TRY(node);
     const auto path = call.words.size() == 2 ? call.words[1] : defaultSilencesFile;
-    http::Request request;
-    request.path = "/api/v2/silences";
-    const auto response = requestAndWait(call.session, (*node)->name, std::move(request));
+    const auto response = fetchPage(call.session, (*node)->name, "/api/v2/silences");
     HALAB_TRY(response);
     const auto file = lab::exportSilences(response->body);
     HALAB_TRY(file);

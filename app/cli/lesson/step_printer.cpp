@@ -7,6 +7,7 @@
 #include "base/i18n.h"
 #include "base/text.h"
 #include "cli/console/guide_commands.h"
+#include "cli/lab_play.h"
 #include "common/guide/step_results.h"
 #include "common/incident_texts.h"
 #include "common/lab_time.h"
@@ -31,20 +32,13 @@ constexpr Duration messageLifetimeMin = std::chrono::seconds{1};
 /// The question is repeated if this many rows have been printed since.
 constexpr int questionDistanceMax = 10;
 
-bool isDigitCharacter(char c) { return isAsciiDigit(c); }
-
-bool isNumberChoice(const std::string& text) { return !text.empty() && std::ranges::all_of(text, isDigitCharacter); }
+bool isNumberChoice(const std::string& text) { return !text.empty() && std::ranges::all_of(text, isAsciiDigit<char>); }
 
 /// Returns `text` without digits, so that a message with a running count does not count as new.
 std::string withoutDigits(std::string text)
 {
-    std::erase_if(text, isDigitCharacter);
+    std::erase_if(text, isAsciiDigit<char>);
     return text;
-}
-
-const char* verdictMark(StepVerdict verdict)
-{
-    return verdict == StepVerdict::Pass ? "✔" : verdict == StepVerdict::Fail ? "✖" : "○";
 }
 
 Tone verdictTone(StepVerdict verdict)

@@ -7,7 +7,6 @@
 #include "base/text.h"
 #include "base/yaml.h"
 #include "cli/commands.h"
-#include "cli/lab_play.h"
 #include "cli/teach/translation_lint.h"
 #include "cluster/nodes/faults.h"
 #include "common/command_line.h"
@@ -134,7 +133,7 @@ bool lintLab(const Disk& disk, const std::string& folder)
             printAdvice(advice, "hint", "");
     }
     isValid = lintNodeFiles(disk, folder) && isValid;
-    return lintLabTranslations(disk, folder) && isValid;
+    return lintTranslations(disk, folder) && isValid;
 }
 
 int adviseOnLabs(const Arguments& arguments)
@@ -151,22 +150,13 @@ int adviseOnLabs(const Arguments& arguments)
         "Print the texts that are not translated into this language yet (de, fr, ...). The output has the format of "
         "the lab's translation file.");
     addLabCompletions(flags, names);
-    if (const auto status = parseCommandLine(flags, arguments); !status) {
-        terminal::error("halab lint", status.error().toString() + ", try --help");
-        return 2;
-    }
-    if (flags.helpWanted()) {
-        terminal::page(flags.help());
-        return 0;
-    }
-    if (names.empty()) {
-        terminal::error("halab lint", "name a lab, or the folder of its lab.yaml");
-        return 2;
-    }
-    if (!missingLanguage.empty() && (!lab::isValidLanguageCode(missingLanguage) || missingLanguage == "en")) {
-        terminal::error("halab lint", "--missing takes the code of a language other than English, such as de or pt_BR");
-        return 2;
-    }
+    if (const auto code = parseOrPrintUsage("halab lint", flags, arguments))
+        return *code;
+    if (names.empty())
+        return reportCommandError("halab lint", "name a lab, or the folder of its lab.yaml");
+    if (!missingLanguage.empty() && (!lab::isValidLanguageCode(missingLanguage) || missingLanguage == "en"))
+        return reportCommandError(
+            "halab lint", "--missing takes the code of a language other than English, such as de or pt_BR");
     const auto machine = makeMachineHost();
     const auto& disk = machine->host().disk();
     int code = 0;
@@ -179,7 +169,7 @@ int adviseOnLabs(const Arguments& arguments)
             continue;
         }
         const bool isValid = !missingLanguage.empty() ? printMissingTranslations(disk, *folder, missingLanguage)
-            : isCourse                                ? lintCourseTranslations(disk)
+            : isCourse                                ? lintTranslations(disk, name)
                                                       : lintLab(disk, *folder);
         if (!isValid && code == 0)
             code = 1;

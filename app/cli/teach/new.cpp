@@ -11,16 +11,6 @@
 
 namespace halab::app {
 
-namespace {
-
-int reportNewLabError(const std::string& message, int code)
-{
-    terminal::error("halab new", message);
-    return code;
-}
-
-} // namespace
-
 int newLab(const Arguments& arguments)
 {
     std::vector<std::string> names;
@@ -30,22 +20,18 @@ int newLab(const Arguments& arguments)
     flags.arguments("NAME", names,
         "The name of the lab, such as first-steps. It is written to your folder of own labs, and appears on the start "
         "page. To write it somewhere else, give a path with a slash: ./first-steps.");
-    if (const auto status = parseCommandLine(flags, arguments); !status)
-        return reportNewLabError(status.error().toString() + ", try --help", 2);
-    if (flags.helpWanted()) {
-        terminal::page(flags.help());
-        return 0;
-    }
+    if (const auto code = parseOrPrintUsage("halab new", flags, arguments))
+        return *code;
     if (names.size() != 1)
-        return reportNewLabError("give one name or folder, such as: halab new first-steps", 2);
+        return reportCommandError("halab new", "give one name or folder, such as: halab new first-steps");
     const auto& name = names.front();
     const bool isPath = name == "." || name.find('/') != std::string::npos;
     const auto folder = isPath ? Result<std::string>(QDir(QString::fromStdString(name)).absolutePath().toStdString())
                                : folderForNewLab(name);
     if (!folder)
-        return reportNewLabError(folder.error().toString(), 2);
+        return reportCommandError("halab new", folder.error().toString());
     if (const auto written = writeNewLab(*folder); !written)
-        return reportNewLabError("the lab was not written: " + written.error().toString(), 1);
+        return reportCommandError("halab new", "the lab was not written: " + written.error().toString(), 1);
     const auto quotedName = quotedForShell(name);
     terminal::line("Wrote a new lab to " + *folder);
     terminal::line("Edit its lab.yaml, then:");

@@ -29,12 +29,6 @@ constexpr char packDescription[] =
     "The result is a folder for any web server, or with --scorm a SCORM 1.2 package for a learning platform. Exit "
     "code: 0 written, 1 not written, 2 wrong use.";
 
-int reportPackError(const std::string& message, int code)
-{
-    terminal::error("halab pack", message + (code == 2 ? ", try --help" : ""));
-    return code;
-}
-
 /// Returns a message if the arguments are invalid, otherwise an empty string.
 std::string findPackUsageError(const CoursePack& pack, const std::vector<std::string>& names, const std::string& output)
 {
@@ -165,16 +159,12 @@ int packPage(const Arguments& arguments)
     flags.string("folder", pageFolder, "Folder with the web app. Default: the one that came with HA Lab.");
     flags.arguments("LAB", names, "Names of labs, or the folders of your own.");
     addLabCompletions(flags, names);
-    if (const auto status = parseCommandLine(flags, arguments); !status)
-        return reportPackError(status.error().toString(), 2);
-    if (flags.helpWanted()) {
-        terminal::page(flags.help());
-        return 0;
-    }
+    if (const auto code = parseOrPrintUsage("halab pack", flags, arguments))
+        return *code;
     if (const auto usageError = findPackUsageError(pack, names, output); !usageError.empty())
-        return reportPackError(usageError, 2);
+        return reportCommandError("halab pack", usageError + ", try --help");
     const auto packed = writePack(output, pack, names, pageFolder.empty() ? webFolder() : pageFolder, mayReplace);
-    return packed ? 0 : reportPackError(packed.error().toString(), 1);
+    return packed ? 0 : reportCommandError("halab pack", packed.error().toString(), 1);
 }
 
 } // namespace halab::app

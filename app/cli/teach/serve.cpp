@@ -30,12 +30,6 @@ constexpr char serveDescription[] =
 /// The default port of `halab serve`. It is adjacent to the port of the classroom server.
 constexpr std::uint16_t defaultServePort = 7411;
 
-int reportServeError(const std::string& message, int code)
-{
-    terminal::error("halab serve", message);
-    return code;
-}
-
 Result<SocketAddress> parseServeAddress(Host& host, const std::string& text)
 {
     const auto local = IpAddress::v4(127, 0, 0, 1);
@@ -89,24 +83,21 @@ int servePage(const Arguments& arguments)
         "Folder with the web app, or a release's halab-VERSION-web.zip. Default: the one that came with HA Lab, or "
         "the one chosen for a class.");
     flags.arguments("ADDRESS", addresses, "Where to listen. Default: 127.0.0.1:7411.");
-    if (const auto parsed = parseCommandLine(flags, arguments); !parsed)
-        return reportServeError(parsed.error().toString() + ", try --help", 2);
-    if (flags.helpWanted()) {
-        terminal::page(flags.help());
-        return 0;
-    }
+    if (const auto code = parseOrPrintUsage("halab serve", flags, arguments))
+        return *code;
     if (addresses.size() > 1)
-        return reportServeError("only one address is possible. With :8080, every address of this machine is used", 2);
+        return reportCommandError(
+            "halab serve", "only one address is possible. With :8080, every address of this machine is used");
 
     const auto machine = makeMachineHost();
     auto& host = machine->host();
     const auto folder = resolvePageFolder(folderFlag);
     if (!folder)
-        return reportServeError(
-            folder.error().message + " Name the folder or the archive of the web app with --folder", 1);
+        return reportCommandError(
+            "halab serve", folder.error().message + " Name the folder or the archive of the web app with --folder", 1);
     const auto address = parseServeAddress(host, addresses.empty() ? std::string() : addresses.front());
     if (!address)
-        return reportServeError(address.error().message, 2);
+        return reportCommandError("halab serve", address.error().message);
     const web::StaticFiles files(host.disk(), *folder);
     const http::Limits limits{.headerBytesMax = 16 * 1024,
         .bodyBytesMax = 1024,
@@ -119,7 +110,7 @@ int servePage(const Arguments& arguments)
         [&files](const http::Request& request, const http::Responder& responder) { files.serve(request, responder); },
         limits);
     if (!server)
-        return reportServeError(server.error().message, 1);
+        return reportCommandError("halab serve", server.error().message, 1);
     printPageUrls(host, (*server)->address());
     return QCoreApplication::exec();
 }

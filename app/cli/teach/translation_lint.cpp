@@ -37,6 +37,8 @@ std::string languageFromFileName(const std::string& fileName, const std::string&
     return lab::isValidLanguageCode(name) ? name : std::string();
 }
 
+} // namespace
+
 bool lintTranslations(const Disk& disk, const std::string& name)
 {
     const auto source = loadTranslationSource(disk, name);
@@ -71,12 +73,6 @@ bool lintTranslations(const Disk& disk, const std::string& name)
     }
     return isReadable;
 }
-
-} // namespace
-
-bool lintLabTranslations(const Disk& disk, const std::string& folder) { return lintTranslations(disk, folder); }
-
-bool lintCourseTranslations(const Disk& disk) { return lintTranslations(disk, std::string(courseArgument)); }
 
 bool printMissingTranslations(const Disk& disk, const std::string& name, const std::string& language)
 {

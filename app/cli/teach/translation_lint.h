@@ -12,12 +12,9 @@ namespace halab::app {
 /// The argument that selects the chapter texts (course.yaml) instead of a lab.
 inline constexpr std::string_view courseArgument = "course";
 
-/// Prints warnings for the translation files next to lab.yaml. Returns false if the lab or a translation cannot be
-/// read.
-bool lintLabTranslations(const Disk& disk, const std::string& folder);
-/// Prints warnings for the translation files of course.yaml. Returns false if the course or a translation cannot be
-/// read.
-bool lintCourseTranslations(const Disk& disk);
+/// Prints warnings for the translation files next to lab.yaml or course.yaml. `name` is a lab folder or courseArgument.
+/// Returns false if a file cannot be read.
+bool lintTranslations(const Disk& disk, const std::string& name);
 
 /// Prints the texts that have no translation into `language`, in the format of a translation file. `name` is a lab
 /// folder or courseArgument. Returns false if a file cannot be read.

@@ -75,33 +75,22 @@ int runWindow(const Arguments& arguments)
         "alertmanager.yml, a folder with configurations). Then their cluster starts. Or a link from Copy a link, or "
         "its file.");
     addLabCompletions(flags, labs);
-    if (const auto parsed = parseCommandLine(flags, arguments); !parsed) {
-        terminal::error("halab", parsed.error().toString() + ", try --help");
-        return 2;
-    }
-    if (flags.helpWanted()) {
-        terminal::page(flags.help());
-        return terminal::finish(0);
-    }
+    if (const auto code = parseOrPrintUsage("halab", flags, arguments))
+        return terminal::finish(*code);
     const auto pathExists = [](const std::string& path) { return QFileInfo::exists(QString::fromStdString(path)); };
-    if (presents && labs.empty()) {
-        terminal::error("halab", "--present needs a lab or a track, try --help");
-        return 2;
-    }
-    if (!presents && labs.size() > 1 && !std::ranges::all_of(labs, pathExists)) {
-        terminal::error("halab", "only one lab can be opened at a time");
-        return 2;
-    }
+    if (presents && labs.empty())
+        return reportCommandError("halab", "--present needs a lab or a track, try --help");
+    if (!presents && labs.size() > 1 && !std::ranges::all_of(labs, pathExists))
+        return reportCommandError("halab", "only one lab can be opened at a time");
 
-    if (!hasDisplay()) {
-        terminal::error("halab",
+    if (!hasDisplay())
+        return reportCommandError("halab",
             "no display found; to play a lab on the command line, use `halab run LAB`\n"
             "halab run 1         play the first exercise\n"
             "halab labs          list the labs\n"
             "halab check FOLDER  check your own files\n"
-            "halab --help        show all commands");
-        return 1;
-    }
+            "halab --help        show all commands",
+            1);
 
     auto application = makeApplication();
     std::setlocale(LC_NUMERIC, "C"); // Qt set the user's locale, but Prometheus formats have no decimal comma
@@ -120,10 +109,8 @@ int runWindow(const Arguments& arguments)
     applyLanguage(
         resolveLanguage(urlParameters.language.isEmpty() ? QString::fromStdString(language) : urlParameters.language));
     const auto talk = presents ? planNamedTalk(labs, timing) : Result<Talk>();
-    if (!talk) {
-        terminal::error("halab", talk.error().toString());
-        return 2;
-    }
+    if (!talk)
+        return reportCommandError("halab", talk.error().toString());
     QIcon icon;
     for (const int size : {16, 32, 48, 128, 256})
         icon.addFile(QStringLiteral(":/icons/%1.png").arg(size));
