@@ -187,17 +187,15 @@ Result<std::string> ConsoleCluster::restoreOfferedDraft()
     const auto files = cluster_record::filesOf(m_offeredDraft->record());
     if (files.empty())
         return rejectCommand("This draft is damaged, and cannot be restored.");
-    auto folder = TemporaryLabFolder::make();
+    auto folder = TemporaryLabFolder::makeWith(files);
     HALAB_TRY(folder);
-    auto path = (*folder)->path().toStdString();
-    HALAB_TRY(convert::writeCluster(makeMachineHost()->host().disk(), path, {.files = files, .notes = {}}));
     m_restoredFolder = std::move(*folder);
     m_draft = std::move(m_offeredDraft); // a draft of this run's own changes stays on the disk
     m_savedFolder = canonicalFolder(draftText(*m_draft, cluster_record::savedFolderField));
     m_savedDigests = m_draft->record().value(cluster_record::savedDigestsField).toVariant().toStringList();
     m_savedFiles.clear();
     m_isRestoring = true;
-    return path;
+    return m_restoredFolder->path().toStdString();
 }
 
 void ConsoleCluster::restoreEdits(lab::Session& session)

@@ -1,5 +1,8 @@
 #include "common/labs/temporary_lab_folder.h"
 
+#include "convert/cluster.h"
+#include "host/world.h"
+
 #include <QDir>
 #include <QFileInfo>
 
@@ -28,6 +31,16 @@ Result<std::shared_ptr<TemporaryLabFolder>> TemporaryLabFolder::make()
         return fail(
             ErrorKind::Io, out->m_folder.path().toStdString() + ": " + out->m_folder.errorString().toStdString());
     return out;
+}
+
+Result<std::shared_ptr<TemporaryLabFolder>> TemporaryLabFolder::makeWith(
+    const std::map<std::string, std::string>& files)
+{
+    auto folder = make();
+    HALAB_TRY(folder);
+    const auto path = (*folder)->path().toStdString();
+    HALAB_TRY(convert::writeCluster(makeMachineHost()->host().disk(), path, {.files = files, .notes = {}}));
+    return folder;
 }
 
 void TemporaryLabFolder::removeLeftovers()

@@ -6,6 +6,7 @@
 #include <QString>
 #include <QTemporaryDir>
 
+#include <map>
 #include <memory>
 
 namespace halab::app {
@@ -15,6 +16,8 @@ namespace halab::app {
 class TemporaryLabFolder {
 public:
     static Result<std::shared_ptr<TemporaryLabFolder>> make();
+    /// Makes a folder with the `files` of a cluster, by relative path.
+    static Result<std::shared_ptr<TemporaryLabFolder>> makeWith(const std::map<std::string, std::string>& files);
     /// Deletes the lab folders left by processes that have ended. Folders of running instances stay. Checks at most 200
     /// folders.
     static void removeLeftovers();

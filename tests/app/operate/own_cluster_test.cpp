@@ -314,8 +314,8 @@ private Q_SLOTS:
         QApplication::activeModalWidget()->findChild<QPushButton*>(QStringLiteral("no"))->click();
         QVERIFY(lab.window().isInLab());
         bool isWritten = false;
-        lab.window().controller().fetchLabFiles(&lab.window(), [&](const OwnClusters::Files& files) {
-            OwnClusters::saveTo(
+        lab.window().controller().fetchLabFiles(&lab.window(), [&](const cluster_record::Files& files) {
+            saveClusterTo(
                 saved, files, &lab.window(), [&](const QString& saved) { lab.page().cluster()->markSaved(saved); });
             isWritten = true;
         });

@@ -52,12 +52,10 @@ ClusterTools::ClusterTools(LabController& controller, RunPanes& panes, QWidget* 
         .page = m_firePanel,
         .visibility = BottomPane::Visibility::Hidden,
         .heightEm = formHeightEm});
-    auto* patching = new FilePatching(controller, *m_panel);
-    connect(m_panel, &ClusterPanel::patchRequested, patching, [this, patching] {
+    connect(m_panel, &ClusterPanel::patchRequested, this, [this] {
         m_panes.inspector()->configurationPage()->sendAllEdits();
-        patching->start();
+        openPatchDialog(m_controller, *this);
     });
-    connect(patching, &FilePatching::statusMessage, this, &ClusterTools::statusMessage);
     connectBars();
     connect(m_editing, &ClusterEditing::hintGiven, this, &ClusterTools::hintGiven);
     connect(m_editing, &ClusterEditing::statusMessage, this, &ClusterTools::statusMessage);

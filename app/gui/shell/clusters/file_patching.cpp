@@ -9,6 +9,7 @@
 #include "gui/operate/cluster/cluster_panel.h"
 #include "gui/operate/editor/patch_dialog.h"
 #include "gui/session/lab_controller.h"
+#include "gui/shell/clusters/cluster_tools.h"
 #include "lab/design_state.h"
 
 namespace halab::app {
@@ -60,37 +61,30 @@ Result<PreparedPatch> prepareForSavedCluster(const std::string& labFolder, const
 
 } // namespace
 
-FilePatching::FilePatching(LabController& controller, ClusterPanel& panel)
-    : QObject(&panel)
-    , m_controller(controller)
-    , m_panel(panel)
+void openPatchDialog(LabController& controller, ClusterTools& tools)
 {
-}
-
-void FilePatching::start()
-{
-    const auto opened = m_panel.openedFiles(), current = m_panel.start().files;
-    const std::string folder = m_controller.options().labFolder;
-    const auto remember = [this, opened, folder](const edit::FileTexts& texts) {
+    const auto opened = tools.panel()->openedFiles(), current = tools.panel()->start().files;
+    const std::string folder = controller.options().labFolder;
+    const auto remember = [&tools, opened, folder](const edit::FileTexts& texts) {
         (void)makeMachineHost()->host().disk().replace( // without it, the next patch is refused
             folder + "/" + convert::importedChecksumsFileName, convert::formatImportedChecksums(texts));
         if (auto files = opened ? opened->withTexts(texts) : fail(ErrorKind::NotFound, {}))
-            m_panel.setOpenedFiles(std::make_shared<OwnFiles>(std::move(*files)));
+            tools.panel()->setOpenedFiles(std::make_shared<OwnFiles>(std::move(*files)));
     };
-    const auto show = [this, remember](const Result<PreparedPatch>& prepared) {
+    const auto show = [&tools, remember](const Result<PreparedPatch>& prepared) {
         if (!prepared)
-            return Q_EMIT statusMessage(sanitizeText(prepared.error().toString()));
-        auto* dialog = new PatchDialog(prepared->patch, prepared->design, m_panel.window());
-        connect(dialog, &PatchDialog::applied, this, &FilePatching::statusMessage);
+            return Q_EMIT tools.statusMessage(sanitizeText(prepared.error().toString()));
+        auto* dialog = new PatchDialog(prepared->patch, prepared->design, tools.panel()->window());
+        QObject::connect(dialog, &PatchDialog::applied, &tools, &ClusterTools::statusMessage);
         // The design lacks what a pair adds. Without a record, the next patch is refused, and cannot take that back.
         if (prepared->design.pair.files.empty())
-            connect(
-                dialog, &PatchDialog::applied, this, [remember, texts = prepared->design.files] { remember(texts); });
+            QObject::connect(
+                dialog, &PatchDialog::applied, &tools, [remember, texts = prepared->design.files] { remember(texts); });
         dialog->open();
     };
-    m_controller.fetchDesign(this, [=, this](const lab::DesignState& state) {
+    controller.fetchDesign(&tools, [=, &tools](const lab::DesignState& state) {
         runAsync(
-            this,
+            &tools,
             [opened, current, folder, design = state.design] {
                 return opened ? prepareForOpenedFiles(*opened, *current, design)
                               : prepareForSavedCluster(folder, design);

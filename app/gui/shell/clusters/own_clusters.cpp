@@ -2,7 +2,6 @@
 
 #include "base/text.h"
 #include "common/labs/cluster_folder.h"
-#include "common/labs/temporary_lab_folder.h"
 #include "common/output/output_folder.h"
 #include "convert/cluster.h"
 #include "gui/kit/platform/capabilities.h"
@@ -39,8 +38,8 @@ void recordConsent(const QString& folder, const Disk& disk)
             LabConsent(*exercise).save(Reach::Lab);
 }
 
-void writeCluster(const QString& folder, const OwnClusters::Files& files, QWidget* window,
-    const OwnClusters::SavedCallback& onSaved, bool isQuiet)
+void writeCluster(const QString& folder, const cluster_record::Files& files, QWidget* window,
+    const ClusterSavedCallback& onSaved, bool isQuiet)
 {
     const auto machine = makeMachineHost();
     const auto written =
@@ -74,7 +73,7 @@ bool recoverInterruptedSave(const QString& folder, QWidget* window)
 }
 
 /// Returns false, after telling the user, if the backup cannot be written.
-bool backUpForeignFiles(const QString& folder, const OwnClusters::Files& foreign, QWidget* window)
+bool backUpForeignFiles(const QString& folder, const cluster_record::Files& foreign, QWidget* window)
 {
     const auto backup = writeBackup(folder.toStdString(), foreign);
     if (!backup)
@@ -84,31 +83,18 @@ bool backUpForeignFiles(const QString& folder, const OwnClusters::Files& foreign
 
 } // namespace
 
-OwnClusters::OwnClusters() { TemporaryLabFolder::removeLeftovers(); }
-OwnClusters::~OwnClusters() = default;
-
-Result<std::string> OwnClusters::writeToTemporaryFolder(const Files& files)
-{
-    auto folder = TemporaryLabFolder::make();
-    HALAB_TRY(folder);
-    auto path = (*folder)->path().toStdString();
-    const auto machine = makeMachineHost();
-    HALAB_TRY(convert::writeCluster(machine->host().disk(), path, {.files = files, .notes = {}}));
-    m_folder = std::move(*folder);
-    return path;
-}
-
-void OwnClusters::save(const Files& files, QWidget* window, const OwnClusters::SavedCallback& onSaved, bool isQuiet)
+void askToSaveCluster(
+    const cluster_record::Files& files, QWidget* window, const ClusterSavedCallback& onSaved, bool isQuiet)
 {
     chooseNewFolder(window,
         {.title = ClustersText::tr("Choose an empty folder for this cluster"),
             .initialPath = QStandardPaths::writableLocation(QStandardPaths::GenericDataLocation) +
                 QStringLiteral("/halab/saved/cluster")},
-        [=](const QString& folder) { saveTo(folder, files, window, onSaved, isQuiet); });
+        [=](const QString& folder) { saveClusterTo(folder, files, window, onSaved, isQuiet); });
 }
 
-void OwnClusters::saveInPlace(const QString& folder, const QStringList& digests, const Files& files, QWidget* window,
-    const SavedCallback& onSaved)
+void saveClusterInPlace(const QString& folder, const QStringList& digests, const cluster_record::Files& files,
+    QWidget* window, const ClusterSavedCallback& onSaved)
 {
     if (!recoverInterruptedSave(folder, window))
         return;
@@ -116,7 +102,7 @@ void OwnClusters::saveInPlace(const QString& folder, const QStringList& digests,
         if (backUpForeignFiles(folder, findForeignFiles(folder.toStdString(), files, digests), window))
             writeCluster(folder, files, window, onSaved, true);
     };
-    const Files foreign = findForeignFiles(folder.toStdString(), files, digests);
+    const cluster_record::Files foreign = findForeignFiles(folder.toStdString(), files, digests);
     if (foreign.empty())
         return save();
     askConfirmation(window, ClustersText::tr("Replace what was changed elsewhere?"),
@@ -126,8 +112,8 @@ void OwnClusters::saveInPlace(const QString& folder, const QStringList& digests,
         ClustersText::tr("Replace"), save);
 }
 
-void OwnClusters::saveTo(
-    const QString& folder, const Files& files, QWidget* window, const OwnClusters::SavedCallback& onSaved, bool isQuiet)
+void saveClusterTo(const QString& folder, const cluster_record::Files& files, QWidget* window,
+    const ClusterSavedCallback& onSaved, bool isQuiet)
 {
     if (!recoverInterruptedSave(folder, window))
         return;

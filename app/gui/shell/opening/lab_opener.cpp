@@ -1,5 +1,6 @@
 #include "gui/shell/opening/lab_opener.h"
 
+#include "common/labs/temporary_lab_folder.h"
 #include "common/open_cluster.h"
 #include "common/output/output_folder.h"
 #include "common/progress/card_store.h"
@@ -47,8 +48,8 @@ LabOpener::LabOpener(LabController& controller, WindowPages& pages, LabList& lis
     , m_controller(controller)
     , m_pages(pages)
     , m_list(list)
-    , m_clusters(std::make_unique<OwnClusters>())
 {
+    TemporaryLabFolder::removeLeftovers();
     connect(pages.home(), &HomePage::openRequested, this,
         [this](const QString& id, const QString& timing) { open(id, {.timing = timing}); });
     connect(pages.home(), &HomePage::continueRequested, this, &LabOpener::resume);
@@ -85,8 +86,6 @@ LabOpener::LabOpener(LabController& controller, WindowPages& pages, LabList& lis
             showMessageBox(m_pages.window(), message);
     });
 }
-
-LabOpener::~LabOpener() = default;
 
 const QList<LabInfo>& LabOpener::labs() const { return m_list.labs(); }
 
@@ -380,9 +379,9 @@ void LabOpener::showClusterPage()
     });
 }
 
-void LabOpener::openCluster(const ClusterStart& start, const QString& link)
+void LabOpener::openCluster(const ClusterStart& start)
 {
-    const PageLocation location{.page = PageLocation::cluster, .link = link};
+    const PageLocation location{.page = PageLocation::cluster};
     leaveFor(location, [=, this] { beginCluster(start, location); });
 }
 
@@ -395,10 +394,11 @@ void LabOpener::beginCluster(
     const ClusterStart& start, const PageLocation& location, const std::string& runtime, Reach reach)
 {
     const auto folder =
-        m_clusters->writeToTemporaryFolder(start.restoredFiles.empty() ? start.lab.files : start.restoredFiles);
+        TemporaryLabFolder::makeWith(start.restoredFiles.empty() ? start.lab.files : start.restoredFiles);
     if (!folder)
         return showMessageBox(m_pages.window(), sanitizeText(folder.error().toString()));
-    auto options = optionsFor(readLabInfo(QString::fromStdString(*folder)), {});
+    m_clusterFolder = *folder;
+    auto options = optionsFor(readLabInfo(m_clusterFolder->path()), {});
     options.reach = reach;
     if (!runtime.empty())
         options.runtime = runtime;
@@ -429,7 +429,7 @@ void LabOpener::saveAndThen(const std::function<void()>& then, bool asksForFolde
 /// no node has loaded them.
 void LabOpener::writeCluster(const std::function<void()>& then, bool asksForFolder)
 {
-    m_controller.fetchLabFiles(this, [=, this](const OwnClusters::Files& running) {
+    m_controller.fetchLabFiles(this, [=, this](const cluster_record::Files& running) {
         const auto machine = makeMachineHost();
         const auto& options = m_controller.options();
         const auto files = convert::labFilesToSave(machine->host().disk(), options.labFolder, running);
@@ -440,9 +440,8 @@ void LabOpener::writeCluster(const std::function<void()>& then, bool asksForFold
                 then();
         };
         if (const auto folder = m_pages.lab()->cluster()->savedFolder(); !folder.isEmpty() && !asksForFolder)
-            return OwnClusters::saveInPlace(
-                folder, m_pages.lab()->cluster()->savedDigests(), files, m_pages.window(), saved);
-        OwnClusters::save(files, m_pages.window(), saved, bool(then));
+            return saveClusterInPlace(folder, m_pages.lab()->cluster()->savedDigests(), files, m_pages.window(), saved);
+        askToSaveCluster(files, m_pages.window(), saved, bool(then));
     });
 }
 

@@ -20,8 +20,8 @@ namespace halab::app {
 
 class LabController;
 class LabList;
-class OwnClusters;
 class TabSessionStore;
+class TemporaryLabFolder;
 class WindowPages;
 struct ClusterStart;
 
@@ -30,7 +30,6 @@ class LabOpener : public QObject {
 
 public:
     LabOpener(LabController& controller, WindowPages& pages, LabList& list);
-    ~LabOpener() override;
 
     /// Sets the base options for all labs, such as the nodes' network access and the web origins that they accept.
     void setOptions(const lab::SessionOptions& options) { m_options = options; }
@@ -60,15 +59,15 @@ public:
     void openFolder(const QString& folder, const OpenOptions& overrides);
     /// Resumes the lab at its saved step, or starts it from the beginning if there is no saved run.
     void resume(const QString& labId);
-    void openCluster(const ClusterStart& start, const QString& link = {});
+    void openCluster(const ClusterStart& start);
     /// Replaces the running cluster with `start` in `runtime`, without asking about unsaved work.
     void reopenCluster(const ClusterStart& start, const std::string& runtime);
     /// Opens a lab from a link with the options recorded in `journal`, without asking for consent.
     void openLinked(const QString& folder, const lab::journal::Journal& journal, const PageLocation& location);
 
-    /// Returns the base options for `lab`. An empty `timing` selects that of the start page.
     void openReview(const QString& labId);
     void showCards();
+    /// Returns the base options for `lab`. An empty `timing` selects that of the start page.
     lab::SessionOptions optionsFor(const LabInfo& lab, const QString& timing) const;
     LabList& list() const { return m_list; }
     const QList<LabInfo>& labs() const; ///< Returns all labs that are currently in the lab list.
@@ -129,7 +128,7 @@ private:
     QString m_openLabId; ///< The ID of the open lab. Empty if the user's own cluster is open instead.
     lab::SessionOptions m_options;
     TabSessionStore* m_sessionStore = nullptr;
-    std::unique_ptr<OwnClusters> m_clusters;
+    std::shared_ptr<TemporaryLabFolder> m_clusterFolder; ///< The folder that the latest own cluster runs from.
 };
 
 } // namespace halab::app
