@@ -27,9 +27,7 @@ EmbeddedView::EmbeddedView(LabController& controller, WindowPages& pages, QWidge
     , m_placeholder(makePlaceholder())
     , m_controlBar(new RunHeaderBar(this))
 {
-    auto* column = new QVBoxLayout(this);
-    column->setContentsMargins(0, 0, 0, 0);
-    column->setSpacing(0);
+    auto* column = makeTightColumn(this);
     column->addWidget(&pages, 1);
     column->addWidget(m_placeholder, 1);
     column->addWidget(makeHairline(this));
@@ -64,11 +62,8 @@ void EmbeddedView::buildControlBar()
 {
     m_pauseButton = makeIconButton(m_controlBar, "embedPause", tr("Pause or continue"), QStringLiteral("Ctrl+Space"));
     m_resetButton = m_controlBar->addButton("embedReset", Symbol::Reset, tr("Start over"), {});
-    auto* open = new QToolButton(m_controlBar);
-    open->setObjectName(QStringLiteral("embedOpen"));
-    open->setText(tr("Open in HA Lab"));
-    open->setToolTip(tr("Open the whole page in a new tab"));
-    open->setFocusPolicy(Qt::StrongFocus);
+    auto* open =
+        makeLabelledButton(m_controlBar, "embedOpen", tr("Open in HA Lab"), tr("Open the whole page in a new tab"));
     open->setProperty("kind", "link");
     m_controlBar->clock()->hide();
     m_controlBar->title()->setFont(Theme::font(1.0, QFont::DemiBold));

@@ -30,9 +30,7 @@ namespace halab::app {
 HomePage::HomePage(QWidget* parent)
     : QWidget(parent)
 {
-    auto* column = new QVBoxLayout(this);
-    column->setContentsMargins(0, 0, 0, 0);
-    column->setSpacing(0);
+    auto* column = makeTightColumn(this);
     column->addWidget(makeTopBar());
 
     m_scroll = new QScrollArea(this);
@@ -47,9 +45,8 @@ HomePage::HomePage(QWidget* parent)
     body->setSpacing(16);
     auto* warning = new QFrame(content);
     warning->setProperty("card", "warning");
-    m_courseErrorLabel = new WrapLabel(warning);
+    m_courseErrorLabel = makeSelectableLabel({}, warning);
     m_courseErrorLabel->setObjectName(QStringLiteral("courseMistake"));
-    m_courseErrorLabel->setTextInteractionFlags(Qt::TextSelectableByMouse);
     auto* warningLayout = new QVBoxLayout(warning);
     warningLayout->setContentsMargins(22, 14, 22, 14);
     warningLayout->addWidget(m_courseErrorLabel);
@@ -77,8 +74,7 @@ HomePage::HomePage(QWidget* parent)
     connect(m_trackCard, &TrackCard::presentRequested, this, &HomePage::presentTrackRequested);
     connect(m_trackCard, &TrackCard::slidesRequested, this, &HomePage::trackSlidesRequested);
     body->addWidget(m_trackCard);
-    m_searchRemark = new WrapLabel(content);
-    m_searchRemark->setProperty("role", "muted");
+    m_searchRemark = makePlainLabel({}, "muted", content);
     body->addWidget(m_searchRemark);
     m_emptyState = makeEmptyState(content);
     body->addWidget(m_emptyState);
@@ -224,10 +220,9 @@ QWidget* HomePage::makeEmptyState(QWidget* parent)
     auto* column = new QVBoxLayout(box);
     column->setContentsMargins(0, 32, 0, 32);
     column->setSpacing(14);
-    m_emptyStateLabel = new WrapLabel(box);
+    m_emptyStateLabel = makePlainLabel({}, "muted", box);
     m_emptyStateLabel->setObjectName(QStringLiteral("nothing"));
     m_emptyStateLabel->setAlignment(Qt::AlignCenter);
-    m_emptyStateLabel->setProperty("role", "muted");
     auto* showAllButton = new QPushButton(tr("Show all"), box);
     showAllButton->setObjectName(QStringLiteral("showAll"));
     connect(showAllButton, &QPushButton::clicked, this, &HomePage::clearFilters);
@@ -261,8 +256,7 @@ void HomePage::applyTheme()
     m_heading->setFont(Theme::font(1.15, QFont::DemiBold));
     m_emptyStateLabel->setFont(Theme::font(1.15));
     m_scoreBar->setMaximumWidth(scaledToFont(barWidth));
-    if (m_list != nullptr)
-        updateLayout();
+    updateLayout();
 }
 
 } // namespace halab::app

@@ -11,7 +11,6 @@
 #include <QKeyEvent>
 #include <QLabel>
 #include <QPushButton>
-#include <QVBoxLayout>
 
 namespace halab::app {
 
@@ -36,9 +35,7 @@ IncidentBoardPage::IncidentBoardPage(QWidget* parent)
     bar->addWidget(back);
     bar->addWidget(m_title, 1);
     bar->addWidget(theme);
-    auto* column = new QVBoxLayout(this);
-    column->setContentsMargins(0, 0, 0, 0);
-    column->setSpacing(0);
+    auto* column = makeTightColumn(this);
     column->addLayout(bar);
     column->addWidget(makeHairline(this));
     column->addWidget(m_board, 1);

@@ -15,7 +15,6 @@
 #include "gui/workspace/panes/rewind_controller.h"
 #include "gui/workspace/panes/time_buttons.h"
 #include "gui/workspace/runs/worlds.h"
-#include "lab/checks/judge.h"
 #include "lab/loading/default_timing.h"
 
 #include <QDateTime>
@@ -77,8 +76,10 @@ LabHeader::LabHeader(LabController& controller, RewindController& rewind, QWidge
     , m_time(new TimeButtons(controller, this))
     , m_liveIndicator(new QLabel(this))
     , m_speed(new ComboBox(this))
-    , m_details(new QToolButton(this))
-    , m_everything(new QToolButton(this))
+    , m_details(makeLabelledButton(this, "details", tr("Details"),
+          tr("Show or hide the time bar, events, sequence, other runs and figures (F7)")))
+    , m_everything(makeLabelledButton(this, "showEverything", tr("Show everything"),
+          tr("Show all nodes, panes and controls from now on. The menu “…” switches back.")))
     , m_worldBadge(new QToolButton(this))
     , m_worlds(new Worlds(controller, m_worldBadge))
     , m_export(addButton("export", Symbol::Folder, tr("Export for real servers"), QStringLiteral("Ctrl+Shift+S")))
@@ -92,8 +93,7 @@ LabHeader::LabHeader(LabController& controller, RewindController& rewind, QWidge
     m_worldBadge->setFocusPolicy(Qt::StrongFocus);
     clock()->setAccessibleName(tr("Time since the lab started"));
     makeSpeedBox();
-    setUpDetailsButton();
-    setUpEverythingButton();
+    m_details->setCheckable(true);
     attachPopupMenu(*m_more, new QMenu(m_more));
     buildLayout();
     connect(m_back, &QToolButton::clicked, this, &LabHeader::backRequested);
@@ -102,6 +102,11 @@ LabHeader::LabHeader(LabController& controller, RewindController& rewind, QWidge
     connect(m_export, &QToolButton::clicked, this, &LabHeader::exportRequested);
     m_present->setText(tr("Present"));
     connect(m_present, &QToolButton::clicked, this, &LabHeader::presentRequested);
+    connect(m_details, &QToolButton::clicked, this, &LabHeader::detailsRequested);
+    connect(m_everything, &QToolButton::clicked, this, [this] {
+        m_more->setFocus(Qt::OtherFocusReason); // the button is about to disappear
+        Q_EMIT everythingRequested(true);
+    });
     connect(m_more->menu(), &QMenu::aboutToShow, this, &LabHeader::fillMoreMenu);
     connect(new QShortcut(Qt::Key_F10, page), &QShortcut::activated, m_more, [this] {
         if (m_more->isVisible())
@@ -131,28 +136,6 @@ void LabHeader::makeSpeedBox()
     m_speed->setCurrentIndex(3);
     connect(m_speed, &QComboBox::currentIndexChanged, this,
         [this] { m_controller.setSpeed(m_speed->currentData().toDouble()); });
-}
-
-void LabHeader::setUpDetailsButton()
-{
-    m_details->setObjectName(QStringLiteral("details"));
-    m_details->setText(tr("Details"));
-    m_details->setToolTip(tr("Show or hide the time bar, events, sequence, other runs and figures (F7)"));
-    m_details->setCheckable(true);
-    m_details->setFocusPolicy(Qt::StrongFocus);
-    connect(m_details, &QToolButton::clicked, this, &LabHeader::detailsRequested);
-}
-
-void LabHeader::setUpEverythingButton()
-{
-    m_everything->setObjectName(QStringLiteral("showEverything"));
-    m_everything->setText(tr("Show everything"));
-    m_everything->setToolTip(tr("Show all nodes, panes and controls from now on. The menu “…” switches back."));
-    m_everything->setFocusPolicy(Qt::StrongFocus);
-    connect(m_everything, &QToolButton::clicked, this, [this] {
-        m_more->setFocus(Qt::OtherFocusReason); // the button is about to disappear
-        Q_EMIT everythingRequested(true);
-    });
 }
 
 void LabHeader::setCalmStage(const std::optional<lab::CalmStage>& stage, bool isAvailable)

@@ -79,8 +79,6 @@ protected:
 
 private:
     void makeSpeedBox();
-    void setUpDetailsButton();
-    void setUpEverythingButton();
     void buildLayout();
     void updateVisibility();
     void onPauseClicked();

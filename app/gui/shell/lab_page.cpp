@@ -12,6 +12,7 @@
 #include "gui/kit/widgets/tab_strip.h"
 #include "gui/kit/widgets/text/display_text.h"
 #include "gui/kit/widgets/text/elided_label.h"
+#include "gui/kit/widgets/widget_factories.h"
 #include "gui/learn/guide/guide_panel.h"
 #include "gui/operate/cluster/cluster_panel.h"
 #include "gui/operate/cluster/cluster_start.h"
@@ -55,8 +56,6 @@
 
 #include <QSettings>
 #include <QStackedWidget>
-#include <QToolButton>
-#include <QVBoxLayout>
 
 #include <utility>
 
@@ -137,9 +136,7 @@ void LabPage::buildLayout()
         });
     connect(caption, &CaptionStrip::pauseAnnounced, m_announcer, &Announcer::announce);
     connect(caption, &CaptionStrip::focusedButtonRemoved, m_run, &RunPanes::focusCanvas);
-    auto* column = new QVBoxLayout(this);
-    column->setContentsMargins(0, 0, 0, 0);
-    column->setSpacing(0);
+    auto* column = makeTightColumn(this);
     column->addWidget(m_header);
     column->addWidget(panes(), 1);
     column->addWidget(new PauseBar(m_controller, *m_run, this));

@@ -8,6 +8,7 @@
 #include "gui/kit/widgets/layout_flush.h"
 #include "gui/kit/widgets/message.h"
 #include "gui/kit/widgets/text/display_text.h"
+#include "gui/kit/widgets/widget_factories.h"
 #include "gui/learn/course/lab_list.h"
 #include "gui/operate/sharing/link_strip.h"
 #include "gui/session/lab_controller.h"
@@ -39,7 +40,6 @@
 #include <QCloseEvent>
 #include <QKeyEvent>
 #include <QScreen>
-#include <QVBoxLayout>
 
 namespace halab::app {
 
@@ -73,9 +73,7 @@ MainWindow::MainWindow(const QString& labsFolder, QWidget* parent)
     m_teaching = new Teaching(*m_controller, *m_pages, *m_labs);
     m_links = new LinkController(*m_controller, *m_pages, *m_labs, *m_runs, *m_drill, labsFolder);
     auto* center = new QWidget(this);
-    auto* column = new QVBoxLayout(center);
-    column->setContentsMargins(0, 0, 0, 0);
-    column->setSpacing(0);
+    auto* column = makeTightColumn(center);
     for (auto* strip : m_teaching->makeStrips(center))
         column->addWidget(strip);
     auto* storage = new StorageStrip(center);

@@ -455,9 +455,7 @@ void Teaching::openTask(const QString& lab, const QString& timing, int step, con
     if (!exercise)
         return m_labs.open(lab, {.timing = timing}); // which reports the error
     std::vector<std::string> steps;
-    steps.reserve(exercise->steps.size());
-    for (const auto& exerciseStep : exercise->steps)
-        steps.push_back(exerciseStep.id);
+    std::ranges::transform(exercise->steps, std::back_inserter(steps), &lab::Step::id);
     m_labs.open(lab,
         {.timing = QString::fromStdString(exercise->timing),
             .resume = lab::preparedRun(steps, step, exercise->timing),

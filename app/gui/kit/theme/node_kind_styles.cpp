@@ -35,6 +35,14 @@ QPainterPath cylinderShape(const QRectF& box)
     return path;
 }
 
+QPainterPath polygonShape(const QPolygonF& points)
+{
+    QPainterPath path;
+    path.addPolygon(points);
+    path.closeSubpath();
+    return path;
+}
+
 QPainterPath hexagonShape(const QRectF& box)
 {
     QPolygonF points;
@@ -43,10 +51,7 @@ QPainterPath hexagonShape(const QRectF& box)
         const qreal angle = std::numbers::pi / 6 + i * std::numbers::pi / 3;
         points << box.center() + QPointF(radius * std::cos(angle), radius * std::sin(angle));
     }
-    QPainterPath path;
-    path.addPolygon(points);
-    path.closeSubpath();
-    return path;
+    return polygonShape(points);
 }
 
 /// Returns a seven-sided outline, like the Kubernetes logo.
@@ -58,19 +63,13 @@ QPainterPath heptagonShape(const QRectF& box)
         const qreal angle = i * 2 * std::numbers::pi / 7;
         points << box.center() + QPointF(radius * std::sin(angle), -radius * std::cos(angle));
     }
-    QPainterPath path;
-    path.addPolygon(points);
-    path.closeSubpath();
-    return path;
+    return polygonShape(points);
 }
 
 QPainterPath rhombusShape(const QRectF& box)
 {
-    QPainterPath path;
-    path.addPolygon(QPolygonF{{box.center().x(), box.top()}, {box.right(), box.center().y()},
+    return polygonShape({{box.center().x(), box.top()}, {box.right(), box.center().y()},
         {box.center().x(), box.bottom()}, {box.left(), box.center().y()}});
-    path.closeSubpath();
-    return path;
 }
 
 QPainterPath roundedSquareShape(const QRectF& box)
@@ -82,15 +81,10 @@ QPainterPath roundedSquareShape(const QRectF& box)
 
 QPainterPath houseShape(const QRectF& box)
 {
-    QPainterPath path;
     const QRectF b = box.adjusted(0, box.height() * 0.04, 0, -box.height() * 0.04);
-    path.moveTo(b.left(), b.top() + b.height() * 0.42);
-    path.lineTo(b.center().x(), b.top());
-    path.lineTo(b.right(), b.top() + b.height() * 0.42);
-    path.lineTo(b.right(), b.bottom());
-    path.lineTo(b.left(), b.bottom());
-    path.closeSubpath();
-    return path;
+    const qreal eaves = b.top() + b.height() * 0.42;
+    return polygonShape(
+        {{b.left(), eaves}, {b.center().x(), b.top()}, {b.right(), eaves}, b.bottomRight(), b.bottomLeft()});
 }
 
 constexpr auto nodeKindStyleTable = std::to_array<NodeKindStyle>({

@@ -252,10 +252,6 @@ void drawSymbol(QPainter& painter, const QRectF& box, Symbol symbol, const QColo
     case Symbol::Up:
         painter.drawPolyline(QPolygonF{{3.5, 10}, {8, 5.5}, {12.5, 10}});
         break;
-    case Symbol::Menu:
-        for (const qreal y : {4.0, 8.0, 12.0})
-            painter.drawLine(QPointF(2.5, y), QPointF(13.5, y));
-        break;
     case Symbol::Previous:
         painter.drawLine(QPointF(4, 3.5), QPointF(4, 12.5));
         painter.drawPolyline(QPolygonF{{12, 3.5}, {7.5, 8}, {12, 12.5}});
@@ -297,10 +293,6 @@ void drawSymbol(QPainter& painter, const QRectF& box, Symbol symbol, const QColo
     case Symbol::Folder:
         painter.drawPolygon(QPolygonF{{2, 4}, {6, 4}, {7.5, 5.8}, {14, 5.8}, {14, 12.5}, {2, 12.5}});
         break;
-    case Symbol::File:
-        painter.drawPolygon(QPolygonF{{3.5, 2}, {9, 2}, {12.5, 5.5}, {12.5, 14}, {3.5, 14}});
-        painter.drawPolyline(QPolygonF{{8.8, 2.2}, {8.8, 5.7}, {12.3, 5.7}});
-        break;
     case Symbol::Hint:
         painter.drawEllipse(QRectF(2.2, 2.2, 11.6, 11.6));
         painter.drawLine(QPointF(8, 7.6), QPointF(8, 10.8));
@@ -310,10 +302,6 @@ void drawSymbol(QPainter& painter, const QRectF& box, Symbol symbol, const QColo
         painter.drawLine(QPointF(8, 2), QPointF(8, 9.5));
         painter.drawPolyline(QPolygonF{{4.8, 6.5}, {8, 9.7}, {11.2, 6.5}});
         painter.drawPolyline(QPolygonF{{2, 10}, {2, 13.5}, {14, 13.5}, {14, 10}});
-        break;
-    case Symbol::Balancer:
-        painter.drawPolygon(QPolygonF{{8, 1.5}, {14.5, 8}, {8, 14.5}, {1.5, 8}});
-        painter.drawPoint(QPointF(8, 8));
         break;
     case Symbol::Reload: // the lines of a file, read anew
         for (const qreal y : {4.0, 8.0, 12.0})

@@ -25,8 +25,8 @@ enum class Glyph { Scrape, ScrapeFailed, AlertFiring, AlertResolved, Silence, Lo
 void drawGlyph(QPainter& painter, const QPointF& at, qreal size, Glyph glyph);
 
 enum class Symbol {
-    Back, Reset, Pause, Play, Theme, More, Check, Clock, Cross, Circle, Table, Plus, Minus, Up, Down, Stop, Hourglass, Heighten, Menu,
-    Previous, Next, Live, TornLink, Copy, Undo, Search, Warning, Folder, Balancer, File, Hint, Into, Reload, Wipe
+    Back, Reset, Pause, Play, Theme, More, Check, Clock, Cross, Circle, Table, Plus, Minus, Up, Down, Stop, Hourglass, Heighten,
+    Previous, Next, Live, TornLink, Copy, Undo, Search, Warning, Folder, Hint, Into, Reload, Wipe
 };
 
 QIcon symbolIcon(Symbol symbol, const QColor& color);

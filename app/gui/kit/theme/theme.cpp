@@ -369,9 +369,6 @@ QPushButton[kind="primary"]:disabled { background: @line; color: @muted; border-
 QToolButton[kind="plain"] { border: none; background: transparent; padding: 4px 6px; }
 QToolButton[kind="plain"]:hover { background: @soft; }
 QToolButton[kind="plain"]:focus { border: 2px solid @accent; padding: 2px 4px; }
-QToolButton[kind="chip"] { border-radius: 13px; padding: 3px 10px; }
-QToolButton[kind="chip"]:!checked { color: @muted; background: transparent; }
-QToolButton[kind="chip"]:focus { border: 2px solid @accent; padding: 2px 9px; }
 QToolButton[kind="tab"] { border: none; border-bottom: 2px solid transparent; border-radius: 0; background: transparent;
     padding: 6px 2px 6px 2px; color: @muted; }
 QToolButton[kind="tab"]:checked { color: @text; border-bottom: 2px solid @accent; font-weight: 600; }

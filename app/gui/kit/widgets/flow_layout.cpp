@@ -27,7 +27,7 @@ FlowLayout::~FlowLayout() { qDeleteAll(m_items); }
 void FlowLayout::setGeometry(const QRect& rect)
 {
     QLayout::setGeometry(rect);
-    const int needed = place(rect, true);
+    const int needed = place(rect);
     if (parentWidget() && parentWidget()->minimumHeight() != needed)
         parentWidget()->setFixedHeight(needed);
 }
@@ -41,14 +41,13 @@ QSize FlowLayout::minimumSize() const
     return size;
 }
 
-int FlowLayout::place(const QRect& rect, bool move) const
+int FlowLayout::place(const QRect& rect) const
 {
     QList<std::pair<QLayoutItem*, QRect>> line;
     int x = rect.x(), y = rect.y(), high = 0;
     const auto finish = [&] { // of different heights: centred in their line
         for (const auto& [item, box] : line)
-            if (move)
-                item->setGeometry(box.translated(0, (high - box.height()) / 2));
+            item->setGeometry(box.translated(0, (high - box.height()) / 2));
         line.clear();
     };
     for (auto* item : m_items) {

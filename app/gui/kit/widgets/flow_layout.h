@@ -30,7 +30,7 @@ public:
 
 private:
     /// The height that the lines need.
-    int place(const QRect& rect, bool move) const;
+    int place(const QRect& rect) const;
 
     QList<QLayoutItem*> m_items;
     int m_horizontal, m_vertical;

@@ -3,11 +3,13 @@
 // Factory functions for small widgets that many pages use.
 
 #include "gui/kit/platform/keys.h"
+#include "gui/kit/widgets/text/display_text.h"
 #include "gui/kit/widgets/wrap_label.h"
 
 #include <QAbstractSpinBox>
 #include <QFrame>
 #include <QToolButton>
+#include <QVBoxLayout>
 
 namespace halab::app {
 
@@ -18,6 +20,15 @@ inline QFrame* makeHairline(QWidget* parent)
     line->setObjectName(QStringLiteral("hairline"));
     line->setFixedHeight(1);
     return line;
+}
+
+/// Gives `parent` a vertical layout without margins or spacing.
+inline QVBoxLayout* makeTightColumn(QWidget* parent)
+{
+    auto* column = new QVBoxLayout(parent);
+    column->setContentsMargins(0, 0, 0, 0);
+    column->setSpacing(0);
+    return column;
 }
 
 /// Creates a wrapping label for plain text. `role` selects its look in the style sheet, such as "muted" or "section".
@@ -36,6 +47,16 @@ inline WrapLabel* makeSelectableLabel(const QString& text, QWidget* parent)
     auto* label = makePlainLabel(text, "", parent);
     label->setTextInteractionFlags(Qt::TextSelectableByMouse);
     return label;
+}
+
+inline QToolButton* makeLabelledButton(QWidget* parent, const char* name, const QString& text, const QString& toolTip)
+{
+    auto* button = new QToolButton(parent);
+    button->setObjectName(QString::fromLatin1(name));
+    button->setText(sanitizeLabel(text));
+    button->setToolTip(sanitizeLine(toolTip));
+    button->setFocusPolicy(Qt::StrongFocus);
+    return button;
 }
 
 /// Creates an icon-only button. `text` describes its action, for the tooltip and for screen readers.

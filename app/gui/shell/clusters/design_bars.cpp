@@ -3,6 +3,7 @@
 #include "common/plain_text.h"
 #include "gui/kit/theme/theme.h"
 #include "gui/kit/widgets/text/display_text.h"
+#include "gui/kit/widgets/widget_factories.h"
 #include "gui/operate/cluster/design_menu.h"
 #include "gui/operate/cluster/kind_label.h"
 
@@ -11,29 +12,15 @@
 
 namespace halab::app {
 
-namespace {
-
-QToolButton* makeBarButton(QWidget* bar, const char* name, const QString& text, const QString& toolTip)
-{
-    auto* button = new QToolButton(bar);
-    button->setObjectName(QString::fromLatin1(name));
-    button->setText(sanitizeLabel(text));
-    button->setToolTip(sanitizeLine(toolTip));
-    button->setFocusPolicy(Qt::StrongFocus);
-    return button;
-}
-
-} // namespace
-
 DesignCommandBar::DesignCommandBar(QWidget* parent)
     : QWidget(parent)
-    , m_undo(makeBarButton(this, "undo", undoLabel({}), {}))
-    , m_redo(makeBarButton(this, "redo", redoLabel({}), {}))
-    , m_fire(makeBarButton(
+    , m_undo(makeLabelledButton(this, "undo", undoLabel({}), {}))
+    , m_redo(makeLabelledButton(this, "redo", redoLabel({}), {}))
+    , m_fire(makeLabelledButton(
           this, "fireAlert", tr("Fire an alert"), tr("Make the Prometheus servers send an alert (Ctrl+Shift+F)")))
-    , m_save(makeBarButton(this, "saveCluster", tr("Save"), tr("Save the design to a folder (Ctrl+S)")))
-    , m_export(
-          makeBarButton(this, "exportCluster", tr("Export…"), tr("Write the files for real servers (Ctrl+Shift+S)")))
+    , m_save(makeLabelledButton(this, "saveCluster", tr("Save"), tr("Save the design to a folder (Ctrl+S)")))
+    , m_export(makeLabelledButton(
+          this, "exportCluster", tr("Export…"), tr("Write the files for real servers (Ctrl+Shift+S)")))
 {
     m_fire->setCheckable(true);
     m_export->setProperty("kind", "primary");

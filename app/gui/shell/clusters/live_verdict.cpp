@@ -99,7 +99,7 @@ QWidget* LiveVerdict::makeSection()
         tr("Judge the cluster now, and again after each edit"), [this] { setAutomatic(true); });
     m_showAllButton = addButton("showAllFailures", tr("Show all"), tr("Show the table of all simulated failures"),
         [this] { m_drill.showResult(m_update); });
-    m_tryMoreButton = addButton("tryMore", tr("Try more"),
+    addButton("tryMore", tr("Try more"),
         tr("Try each failure at each moment that matters, as halab drill does (Ctrl+D)"), [this] { m_drill.show(); });
     auto* column = new QVBoxLayout(section);
     column->setContentsMargins(0, 0, 0, 0);

@@ -54,7 +54,7 @@ private:
     LabPage& m_page;
     LabDrill& m_drill;
     VerdictView* m_view = nullptr;
-    QPushButton *m_simulateButton = nullptr, *m_showAllButton = nullptr, *m_tryMoreButton = nullptr;
+    QPushButton *m_simulateButton = nullptr, *m_showAllButton = nullptr;
     AsyncDrillRunner m_runner{nullptr};
     QTimer m_startTimer; ///< Coalesces the commands of one edit, and lets the picture show it first.
     int m_generation = 0; ///< Incremented by each edit, so that an input that was fetched before it is dropped.

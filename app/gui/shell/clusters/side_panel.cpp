@@ -10,6 +10,7 @@
 #include "gui/kit/widgets/message.h"
 #include "gui/kit/widgets/tab_strip.h"
 #include "gui/kit/widgets/text/display_text.h"
+#include "gui/kit/widgets/widget_factories.h"
 #include "gui/kit/widgets/wrap_label.h"
 #include "gui/operate/editor/edit_commands.h"
 #include "gui/operate/editor/edit_texts.h"
@@ -36,23 +37,6 @@ const QString settingsTab = QStringLiteral("settings"), stateTab = QStringLitera
 
 constexpr QLatin1String typedField{"typed"}, openNodeField{"node"}, openTabField{"tab"}, partKindField{"kind"},
     partNameField{"name"};
-
-QVBoxLayout* makeTightColumn(QWidget* parent)
-{
-    auto* column = new QVBoxLayout(parent);
-    column->setContentsMargins(0, 0, 0, 0);
-    column->setSpacing(0);
-    return column;
-}
-
-QToolButton* makePanelButton(QWidget* parent, const char* name, const QString& text)
-{
-    auto* button = new QToolButton(parent);
-    button->setObjectName(QString::fromLatin1(name));
-    button->setText(sanitizeLabel(text));
-    button->setFocusPolicy(Qt::StrongFocus);
-    return button;
-}
 
 } // namespace
 
@@ -92,9 +76,8 @@ QWidget* SidePanel::makeDetailPage()
     m_title = new WrapLabel(page);
     m_title->setObjectName(QStringLiteral("sideTitle"));
     m_title->setFont(Theme::font(1.2, QFont::DemiBold));
-    auto* close = makePanelButton(page, "closeSide", QStringLiteral("×"));
+    auto* close = makeLabelledButton(page, "closeSide", QStringLiteral("×"), tr("Back to the verdict"));
     close->setAccessibleName(tr("Back to the verdict"));
-    close->setToolTip(tr("Back to the verdict"));
     connect(close, &QToolButton::clicked, &m_panes, &RunPanes::closeNodePanel);
     auto* titleRow = new QHBoxLayout;
     titleRow->addWidget(m_title, 1);

@@ -189,9 +189,8 @@ QMenu* makeNodeMenu(
     const lab::Snapshot& snapshot, const QString& node, QWidget* parent, const LabCommandHandler& perform)
 {
     const auto name = node.toStdString();
-    const auto view = std::find_if(
-        snapshot.nodes.begin(), snapshot.nodes.end(), [&](const auto& candidate) { return candidate.name == name; });
-    if (view == snapshot.nodes.end() || view->isGuest)
+    const auto* view = snapshot.node(name);
+    if (view == nullptr || view->isGuest)
         return nullptr;
     auto* menu = makeMenu(parent, QStringLiteral("nodeMenu"), FaultText::tr("Actions for %1").arg(node));
     const auto isBasicFault = [](const lab::FaultDefinition& fault) {

@@ -5,11 +5,9 @@
 #include "gui/kit/platform/capabilities.h"
 #include "gui/kit/platform/keys.h"
 #include "gui/kit/theme/theme.h"
-#include "gui/kit/widgets/controls/button_menu.h"
 #include "gui/kit/widgets/text/display_text.h"
 #include "gui/learn/guide/guide_panel.h"
 #include "gui/operate/cluster/design_menu.h"
-#include "gui/operate/watching/watch_page.h"
 #include "gui/session/lab_controller.h"
 #include "gui/shell/clusters/cluster_editing.h"
 #include "gui/shell/clusters/cluster_tools.h"
@@ -42,11 +40,9 @@
 #include "gui/views/topology/topology_view.h"
 #include "gui/workspace/panes/lab_panes.h"
 #include "gui/workspace/panes/run_panes.h"
-#include "gui/workspace/recordings/recording_page.h"
 
 #include <QLineEdit>
 #include <QMenuBar>
-#include <QToolButton>
 
 #include <utility>
 
@@ -283,15 +279,7 @@ void MainMenu::saveTopologyImage(const QString& format)
     saveImageAs(*topology, format, [topology](const QString& path) { return writeTopologyImage(*topology, path); });
 }
 
-void MainMenu::toggleTable()
-{
-    if (auto* page = m_pages.currentWidget(); page == m_pages.lab())
-        m_pages.lab()->run()->toggleTable();
-    else if (auto* recording = qobject_cast<RecordingPage*>(page))
-        recording->panes()->toggleTable();
-    else if (auto* watchPage = qobject_cast<WatchPage*>(page))
-        watchPage->panes()->toggleTable();
-}
+void MainMenu::toggleTable() { m_pages.currentWidget()->findChild<RunPanes*>()->toggleTable(); }
 
 void MainMenu::find()
 {

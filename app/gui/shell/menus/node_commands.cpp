@@ -116,7 +116,6 @@ void NodeCommands::showMachineOrZoneMenu(const QString& name, bool isZone, const
     menu->setObjectName(QStringLiteral("placeMenu"));
     menu->setAttribute(Qt::WA_DeleteOnClose);
     menu->setAccessibleName(sanitizeLine(name));
-    menu->setToolTipsVisible(true);
     fillMachineOrZoneMenu(*menu, *snapshot,
         isZone ? lab::FaultDefinition::Target::Zone : lab::FaultDefinition::Target::Machine, name,
         [this](const lab::LabCommand& command) { perform(command); });

@@ -3,18 +3,12 @@
 #include <QCryptographicHash>
 #include <QSettings>
 
-#include <array>
-
 namespace halab::app {
 
 namespace {
 
-const std::array<std::pair<Reach, QString>, 3>& reachSettingValues()
-{
-    static const std::array<std::pair<Reach, QString>, 3> values{{{Reach::Lab, QStringLiteral("lab")},
-        {Reach::Loopback, QStringLiteral("loopback")}, {Reach::All, QStringLiteral("all")}}};
-    return values;
-}
+/// In the order of Reach.
+const QStringList reachSettingValues{QStringLiteral("lab"), QStringLiteral("loopback"), QStringLiteral("all")};
 
 } // namespace
 
@@ -40,15 +34,13 @@ LabConsent::LabConsent(const lab::Exercise& exercise)
 std::optional<Reach> LabConsent::load() const
 {
     const auto stored = QSettings().value(QStringLiteral("agreed/") + m_digest).toString();
-    for (const auto& [reach, value] : reachSettingValues())
-        if (stored == value)
-            return reach;
-    return std::nullopt;
+    const auto index = reachSettingValues.indexOf(stored);
+    return index < 0 ? std::nullopt : std::optional(Reach(index));
 }
 
 void LabConsent::save(Reach reach) const
 {
-    QSettings().setValue(QStringLiteral("agreed/") + m_digest, reachSettingValues().at(std::size_t(reach)).second);
+    QSettings().setValue(QStringLiteral("agreed/") + m_digest, reachSettingValues.at(qsizetype(reach)));
 }
 
 } // namespace halab::app
