@@ -2,6 +2,7 @@
 
 #include "base/i18n.h"
 #include "base/yaml.h"
+#include "base/yaml_access.h"
 #include "resources/glossary.yaml.h"
 
 #include <algorithm>
@@ -12,25 +13,22 @@ namespace halab::app {
 
 namespace {
 
-QString scalarField(const yaml::Node& map, std::string_view key)
+QString scalarField(const yaml::Node* map, std::string_view key)
 {
-    const auto* value = map.find(key);
-    return value ? QString::fromStdString(value->scalar) : QString();
+    return QString::fromStdString(yaml::memberText(map, key));
 }
 
 GlossaryTerm parseGlossaryTerm(const yaml::Node& languages, const std::string& language)
 {
     const auto* english = languages.find("en");
     const auto* translated = languages.find(language);
-    const auto& map = translated ? *translated : english ? *english : languages;
+    const auto* map = translated ? translated : english ? english : &languages;
     GlossaryTerm out{
         .name = scalarField(map, "term"), .text = scalarField(map, "text"), .englishName = {}, .forms = {}};
     out.forms << out.name;
-    if (const auto* also = map.find("also"))
-        for (const auto& form : also->items)
-            out.forms << QString::fromStdString(form.scalar);
-    if (const auto name = english ? scalarField(*english, "term") : QString();
-        name.compare(out.name, Qt::CaseInsensitive) != 0)
+    for (const auto& form : yaml::itemsOf(map, "also"))
+        out.forms << QString::fromStdString(form.scalar);
+    if (const auto name = scalarField(english, "term"); name.compare(out.name, Qt::CaseInsensitive) != 0)
         out.englishName = name;
     return out;
 }
@@ -52,10 +50,9 @@ const Glossary& Glossary::instance()
 Glossary::Glossary(const std::string& language)
 {
     const auto file = yaml::load(embedded::resources_glossary_yaml, "glossary.yaml");
-    const auto* terms = file ? file->find("terms") : nullptr;
-    if (!terms)
+    if (!file)
         return;
-    for (const auto& term : terms->items)
+    for (const auto& term : yaml::itemsOf(&*file, "terms"))
         m_terms << parseGlossaryTerm(term, language);
     std::ranges::sort(m_terms,
         [](const GlossaryTerm& a, const GlossaryTerm& b) { return QString::localeAwareCompare(a.name, b.name) < 0; });

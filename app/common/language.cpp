@@ -75,8 +75,7 @@ QString resolveLanguage(const QString& requested)
     QStringList candidates{requested, qEnvironmentVariable("HALAB_LANGUAGE"), savedLanguage()};
     candidates << QLocale::system().uiLanguages().value(0).section(u'-', 0, 0);
     for (const auto& candidate : candidates)
-        if (std::any_of(available.begin(), available.end(),
-                [&](const UiLanguage& language) { return language.code == candidate; }))
+        if (std::ranges::contains(available, candidate, &UiLanguage::code))
             return candidate;
     return available.front().code;
 }

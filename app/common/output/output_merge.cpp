@@ -74,7 +74,6 @@ class ConflictReport {
 public:
     void add(const std::string& path, const std::string& edited, const std::vector<edit::LineConflict>& conflicts)
     {
-        constexpr std::size_t shownMax = 3;
         const auto secrets = redact::findSecretsInFiles({{path, edited}});
         for (const edit::LineConflict& conflict : conflicts) {
             if (++m_count > shownMax)
@@ -83,17 +82,18 @@ public:
             addSide(I18n::tr("your edit:"), conflict.ours, secrets);
             addSide(I18n::tr("the new export:"), conflict.theirs, secrets);
         }
-        m_omittedCount = m_count - std::min(m_count, shownMax);
     }
 
     std::string text() const
     {
-        const auto omitted = int(m_omittedCount);
+        const auto omitted = int(m_count) - int(shownMax);
         return joined(m_lines, "\n") +
             (omitted > 0 ? '\n' + I18n::tr("%n more conflict|%n more conflicts", nullptr, omitted) : "");
     }
 
 private:
+    static constexpr std::size_t shownMax = 3;
+
     void addSide(const std::string& title, std::vector<std::string> lines, const redact::SecretSet& secrets)
     {
         constexpr std::size_t linesMax = 4;
@@ -107,7 +107,7 @@ private:
     }
 
     std::vector<std::string> m_lines;
-    std::size_t m_count = 0, m_omittedCount = 0;
+    std::size_t m_count = 0;
 };
 
 /// Merges a file that both sides have changed. `base` is nullptr if it is not known.
