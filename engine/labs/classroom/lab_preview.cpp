@@ -3,7 +3,6 @@
 #include "classroom/messages.h"
 
 #include <algorithm>
-#include <cmath>
 #include <utility>
 
 namespace halab::classroom {
@@ -14,12 +13,6 @@ constexpr int secondsMax = 10'000'000;
 
 std::string parsePreviewName(const json::Value& value) { return truncateToLine(value.text(), previewNameBytesMax); }
 std::string parsePreviewText(const json::Value& value) { return truncateToLine(value.text(), previewTextBytesMax); }
-
-int parsePreviewNumber(const json::Value& value, int minimum, int maximum, int fallback)
-{
-    const double number = value.numberOr(fallback);
-    return std::isnan(number) ? fallback : static_cast<int>(std::clamp<double>(number, minimum, maximum));
-}
 
 /// Writes a text field, truncated to `maximum` bytes. Omits an empty field to keep reports small: most links are
 /// healthy, and most nodes have no text.
@@ -89,16 +82,16 @@ PreviewNode parsePreviewNode(const json::Value& value)
         .statusText = parsePreviewText(value["about"]),
         .badge = parsePreviewText(value["badge"]),
         .badgeKind = parsePreviewName(value["meaning"]),
-        .position = parsePreviewNumber(value["position"], -1, pointsMax, -1),
-        .members = parsePreviewNumber(value["members"], 0, pointsMax, 0),
-        .membersExpected = parsePreviewNumber(value["of"], 0, pointsMax, 0),
-        .notificationsSent = parsePreviewNumber(value["sent"], 0, pointsMax, 0)};
+        .position = clampedIntOf(value["position"], -1, pointsMax, -1),
+        .members = clampedIntOf(value["members"], 0, pointsMax, 0),
+        .membersExpected = clampedIntOf(value["of"], 0, pointsMax, 0),
+        .notificationsSent = clampedIntOf(value["sent"], 0, pointsMax, 0)};
 }
 
 PreviewLink parsePreviewLink(const json::Value& value)
 {
-    return {.from = parsePreviewNumber(value["from"], -1, pointsMax, -1),
-        .to = parsePreviewNumber(value["to"], -1, pointsMax, -1),
+    return {.from = clampedIntOf(value["from"], -1, pointsMax, -1),
+        .to = clampedIntOf(value["to"], -1, pointsMax, -1),
         .layer = parsePreviewName(value["layer"]),
         .isBusy = value["busy"].boolOr(false),
         .isCut = value["cut"].boolOr(false),
@@ -123,7 +116,7 @@ void writeJson(json::Writer& out, const LabPreview& preview)
 LabPreview parseLabPreview(const json::Value& value)
 {
     LabPreview out;
-    out.elapsedSeconds = parsePreviewNumber(value["seconds"], 0, secondsMax, 0);
+    out.elapsedSeconds = clampedIntOf(value["seconds"], 0, secondsMax, 0);
     out.isPaused = value["paused"].boolOr(false);
     out.lastMessage = truncateToLine(value["said"].text(), textBytesMax);
     const auto& nodes = value["nodes"];

@@ -1,6 +1,7 @@
 #include "classroom/messages.h"
 
 #include "base/json.h"
+#include "base/text.h"
 #include "base/utf8.h"
 
 #include <algorithm>
@@ -33,18 +34,7 @@ std::string sanitizeAndTruncate(std::string_view text, std::size_t bytesMax, boo
         out += encoded;
         text.remove_prefix(rune.size);
     }
-    while (!out.empty() && out.back() == ' ')
-        out.pop_back();
-    out.erase(0, std::min(out.find_first_not_of(' '), out.size()));
-    return out;
-}
-
-int clampedIntOf(const json::Value& value, int minimum, int maximum, int fallback)
-{
-    const auto* number = value.number();
-    if (!number || std::isnan(*number))
-        return fallback;
-    return static_cast<int>(std::clamp(*number, static_cast<double>(minimum), static_cast<double>(maximum)));
+    return std::string(trimmed(out, " "));
 }
 
 std::uint64_t parseSequenceNumber(const json::Value& value)
@@ -159,6 +149,14 @@ StudentProgress parseProgress(const json::Value& value)
         }
     }
     return out;
+}
+
+int clampedIntOf(const json::Value& value, int minimum, int maximum, int fallback)
+{
+    const auto* number = value.number();
+    if (!number || std::isnan(*number))
+        return fallback;
+    return static_cast<int>(std::clamp(*number, static_cast<double>(minimum), static_cast<double>(maximum)));
 }
 
 std::string truncateToLine(std::string_view text, std::size_t bytesMax)

@@ -178,6 +178,8 @@ Result<StudentReport> parseStudentReport(std::string_view json);
 Result<ReportResponse> parseReportResponse(std::string_view json);
 Result<LabChunkRequest> parseLabChunkRequest(std::string_view json);
 
+/// Returns the number in `value`, limited to the given range, or `fallback` if `value` is not a number.
+int clampedIntOf(const json::Value& value, int minimum, int maximum, int fallback);
 /// Truncates `text` to at most `bytesMax` bytes at a UTF-8 character boundary, replaces control characters with spaces,
 /// and trims it.
 std::string truncateToLine(std::string_view text, std::size_t bytesMax);

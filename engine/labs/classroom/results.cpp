@@ -1,5 +1,6 @@
 #include "classroom/results.h"
 
+#include "base/text.h"
 #include "classroom/vote_bars.h"
 
 #include <algorithm>
@@ -10,6 +11,21 @@
 #include <vector>
 
 namespace halab::classroom {
+
+std::vector<ExerciseResult> resultsInOrder(const Seat& seat)
+{
+    std::vector<ExerciseResult> results;
+    results.reserve(seat.results.size());
+    for (const auto& [lab, result] : seat.results)
+        results.push_back(result);
+    std::ranges::stable_sort(results, {}, &ExerciseResult::begunAt);
+    return results;
+}
+
+int minutesWorked(const ExerciseResult& result)
+{
+    return int(std::lround(seconds(result.workedUntil - result.begunAt) / 60));
+}
 
 std::string escapeCsvCell(std::string_view text)
 {
@@ -22,26 +38,11 @@ std::string escapeCsvCell(std::string_view text)
     cell += text;
     if (cell.find_first_of(",;\"\r\n\t") == std::string::npos)
         return cell;
-    std::string quoted = "\"";
-    for (const char c : cell)
-        quoted.append(c == '"' ? 2 : 1, c);
-    return quoted + '"';
+    replaceAll(cell, "\"", "\"\"");
+    return '"' + cell + '"';
 }
 
 namespace {
-
-/// Returns a student's exercise results, oldest first. A student who has started no exercise still gets one entry.
-std::vector<ExerciseResult> resultsInStartOrder(const Seat& seat)
-{
-    std::vector<ExerciseResult> results;
-    results.reserve(seat.results.size() + 1);
-    for (const auto& [lab, result] : seat.results)
-        results.push_back(result);
-    std::ranges::stable_sort(results, {}, &ExerciseResult::begunAt);
-    if (results.empty())
-        results.push_back({.progress = seat.progress});
-    return results;
-}
 
 /// Returns the votes of the demos by lab and question, each as a text such as "None: 3; One (right): 11".
 std::map<std::string, std::map<std::string, std::string>> formatTallies(const Audience& audience)
@@ -76,8 +77,12 @@ std::string formatResultsCsv(const Roster& roster)
         out += ',' + escapeCsvCell(question);
     out += "\r\n";
     for (const auto& [number, seat] : roster.seats()) {
-        for (const auto& [progress, begunAt, workedUntil] : resultsInStartOrder(seat)) {
-            const auto minutes = static_cast<int>(std::lround(seconds(workedUntil - begunAt) / 60));
+        auto results = resultsInOrder(seat);
+        if (results.empty()) // a student who has started no exercise still gets a row
+            results.push_back({.progress = seat.progress});
+        for (const auto& result : results) {
+            const auto& progress = result.progress;
+            const int minutes = minutesWorked(result);
             const auto sent = seat.hintsSent.find(progress.lab);
             const int hintsSent = sent == seat.hintsSent.end() ? 0 : sent->second;
             out += std::to_string(number) + ',' + escapeCsvCell(seat.name) + ',' + escapeCsvCell(progress.lab);

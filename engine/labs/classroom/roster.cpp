@@ -112,7 +112,7 @@ Result<JoinResponse> Roster::join(const JoinRequest& request, Time now)
         HALAB_TRY(claimSeat(found->second, request.clientId, now));
         auto& seat = m_seats.at(found->second.seat);
         if (!seat.isConnected)
-            appendLogEntry(seat, {.at = now, .kind = SeatActivity::Kind::Reconnected, .question = {}, .value = {}});
+            appendLogEntry(seat, {.at = now, .kind = SeatActivity::Kind::Reconnected});
         rename(seat, request.name);
         seat.isConnected = true;
         seat.hasLeft = false;
@@ -126,7 +126,7 @@ Result<JoinResponse> Roster::join(const JoinRequest& request, Time now)
     rename(seat, request.name);
     seat.joinedAt = seat.lastContactAt = seat.lastProgressAt = seat.taskAssignedAt = now;
     seat.isFrozen = m_isFrozen;
-    appendLogEntry(seat, {.at = now, .kind = SeatActivity::Kind::Joined, .question = {}, .value = {}});
+    appendLogEntry(seat, {.at = now, .kind = SeatActivity::Kind::Joined});
     auto ticket = m_makeTicket();
     m_sessionsByTicket[ticket] = {.seat = seat.number, .pendingCommands = {}, .holder = request.clientId};
     if (!request.clientId.empty())
@@ -169,17 +169,11 @@ void Roster::logProgressChanges(Seat& seat, const StudentProgress& current, Time
             {.at = at,
                 .kind = SeatActivity::Kind::CheckFailed,
                 .step = current.step,
-                .question = {},
                 .value = current.failedCheck,
                 .lab = current.lab});
     if (!isOtherExercise && current.hintsTaken > before.hintsTaken)
-        appendLogEntry(seat,
-            {.at = at,
-                .kind = SeatActivity::Kind::HintTaken,
-                .step = current.step,
-                .question = {},
-                .value = {},
-                .lab = current.lab});
+        appendLogEntry(
+            seat, {.at = at, .kind = SeatActivity::Kind::HintTaken, .step = current.step, .lab = current.lab});
     if (current.step == before.step && !isOtherExercise)
         return;
     if (!current.isDone())
@@ -193,8 +187,6 @@ void Roster::logProgressChanges(Seat& seat, const StudentProgress& current, Time
             {.at = at,
                 .kind = current.isDone() ? SeatActivity::Kind::ExerciseDone : SeatActivity::Kind::StepReached,
                 .step = current.step,
-                .question = {},
-                .value = {},
                 .lab = current.lab});
 }
 
@@ -213,7 +205,7 @@ Result<ReportResponse> Roster::report(const StudentReport& report, Time now)
     auto& seat = m_seats.at(session.seat);
     if (!seat.isConnected) {
         seat.lastProgressAt = now; // time spent disconnected does not count as being stuck
-        appendLogEntry(seat, {.at = now, .kind = SeatActivity::Kind::Reconnected, .question = {}, .value = {}});
+        appendLogEntry(seat, {.at = now, .kind = SeatActivity::Kind::Reconnected});
     }
     seat.isConnected = true;
     seat.hasLeft = false;
@@ -299,7 +291,7 @@ void Roster::leave(const std::string& ticket, Time now, const std::string& clien
     seat.isConnected = false;
     seat.hasLeft = true;
     seat.lastContactAt = now;
-    appendLogEntry(seat, {.at = now, .kind = SeatActivity::Kind::Disconnected, .question = {}, .value = {}});
+    appendLogEntry(seat, {.at = now, .kind = SeatActivity::Kind::Disconnected});
 }
 
 void Roster::send(const std::vector<int>& seats, TeacherCommand command)
@@ -307,7 +299,7 @@ void Roster::send(const std::vector<int>& seats, TeacherCommand command)
     command.number = ++m_lastCommandNumber;
     command.text = truncateMultiline(command.text, textBytesMax);
     for (auto& [ticket, session] : m_sessionsByTicket) {
-        if (std::ranges::find(seats, session.seat) == seats.end())
+        if (!std::ranges::contains(seats, session.seat))
             continue;
         auto& seat = m_seats.at(session.seat);
         if (command.kind == TeacherCommand::Kind::OpenTask) { // a new task replaces pending ones
@@ -398,8 +390,7 @@ bool Roster::markAbsentSeats(Time now)
         if (!seat.isConnected || now - seat.lastContactAt < disconnectTimeout)
             continue;
         seat.isConnected = false;
-        appendLogEntry(
-            seat, {.at = seat.lastContactAt, .kind = SeatActivity::Kind::Disconnected, .question = {}, .value = {}});
+        appendLogEntry(seat, {.at = seat.lastContactAt, .kind = SeatActivity::Kind::Disconnected});
     }
     return m_revision != before;
 }

@@ -1,5 +1,6 @@
 #include "classroom/vote_bars.h"
 
+#include "base/append_unique.h"
 #include "base/gotext.h"
 #include "base/i18n.h"
 
@@ -62,16 +63,12 @@ std::string labelRange(const PollQuestion& question, const std::vector<double>& 
 std::vector<VoteBar> listVotes(const PollQuestion& question, const std::map<std::string, int>& tally)
 {
     std::vector<std::string> answers;
-    const auto add = [&answers](const std::string& answer) {
-        if (!std::ranges::contains(answers, answer))
-            answers.push_back(answer);
-    };
     for (const auto& choice : question.choices)
-        add(choice.id);
+        appendUnique(answers, choice.id);
     for (const auto& [answer, count] : tally)
-        add(answer);
+        appendUnique(answers, answer);
     for (const auto& answer : question.rightAnswers)
-        add(answer);
+        appendUnique(answers, answer);
     if (question.choices.empty())
         std::ranges::sort(answers, {}, votedValueOf);
     std::vector<VoteBar> bars;

@@ -1,5 +1,6 @@
 #include "gui/teach/classroom/class_documents.h"
 
+#include "classroom/results.h"
 #include "classroom/vote_bars.h"
 #include "common/output/output_file.h"
 #include "gui/kit/widgets/text/display_text.h"
@@ -40,7 +41,7 @@ Certificate certificateOf(const classroom::Seat& seat, const LessonCache& lesson
         .exercises = {},
         .hasSignatureLine = true,
         .seat = seat.number};
-    for (const auto& result : resultsInOrder(seat)) {
+    for (const auto& result : classroom::resultsInOrder(seat)) {
         const auto& lab = result.progress.lab;
         const auto day = localDay(result.begunAt);
         certificate.from = certificate.from.isValid() ? std::min(certificate.from, day) : day;
@@ -109,7 +110,7 @@ ClassReport classReportOf(const classroom::Roster& roster, const LessonCache& le
             sum.exercise.passedBy += int(hasPassed(result, lessons));
             student.exercisesPassed += int(hasPassed(result, lessons));
             student.points += result.progress.points;
-            student.minutes += minutesWorked(result);
+            student.minutes += classroom::minutesWorked(result);
             report.to = std::max(report.to, localDay(result.workedUntil));
         }
         report.students << student;

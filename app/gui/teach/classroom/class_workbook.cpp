@@ -1,31 +1,14 @@
 #include "gui/teach/classroom/class_workbook.h"
 
 #include "base/workbook.h"
+#include "classroom/results.h"
 #include "classroom/vote_bars.h"
 #include "gui/kit/widgets/text/display_text.h"
 
 #include <QCoreApplication>
 #include <QDateTime>
 
-#include <algorithm>
-#include <cmath>
-
 namespace halab::app {
-
-std::vector<classroom::ExerciseResult> resultsInOrder(const classroom::Seat& seat)
-{
-    std::vector<classroom::ExerciseResult> results;
-    results.reserve(seat.results.size());
-    for (const auto& [lab, result] : seat.results)
-        results.push_back(result);
-    std::ranges::stable_sort(results, {}, &classroom::ExerciseResult::begunAt);
-    return results;
-}
-
-int minutesWorked(const classroom::ExerciseResult& result)
-{
-    return int(std::lround(seconds(result.workedUntil - result.begunAt) / 60));
-}
 
 QDate localDay(Time at) { return QDateTime::fromMSecsSinceEpoch(unixMilliseconds(at)).date(); }
 
@@ -97,11 +80,11 @@ private:
 
     void add(const classroom::Seat& seat)
     {
-        const auto results = resultsInOrder(seat);
+        const auto results = classroom::resultsInOrder(seat);
         int points = 0, minutes = 0, finished = 0;
         for (const auto& result : results) {
             points += result.progress.points;
-            minutes += minutesWorked(result);
+            minutes += classroom::minutesWorked(result);
             finished += int(result.progress.isDone());
         }
         const double number = seat.number;
@@ -119,9 +102,10 @@ private:
         const auto title = toCellText(lesson.title);
         const auto sent = seat.hintsSent.find(progress.lab);
         const double number = seat.number;
-        m_results.rows.push_back({dateCell(result.begunAt), number, seat.name, title, double(minutesWorked(result)),
-            double(progress.stepsDone()), double(progress.stepCount), double(progress.points), double(totalPoints),
-            double(progress.hintsTaken), double(sent == seat.hintsSent.end() ? 0 : sent->second)});
+        m_results.rows.push_back(
+            {dateCell(result.begunAt), number, seat.name, title, double(classroom::minutesWorked(result)),
+                double(progress.stepsDone()), double(progress.stepCount), double(progress.points), double(totalPoints),
+                double(progress.hintsTaken), double(sent == seat.hintsSent.end() ? 0 : sent->second)});
         for (const auto& [id, answer] : progress.answers) {
             const auto* question = findLessonQuestion(lesson, id);
             m_answers.rows.push_back({number, seat.name, title, question ? toCellText(question->prompt) : id,

@@ -8,7 +8,6 @@
 #include <QDate>
 
 #include <string>
-#include <vector>
 
 namespace halab::app {
 
@@ -16,9 +15,6 @@ namespace halab::app {
 /// one row for each exercise of each student. "Students" has one row per student. "Answers" has one row per answer.
 std::string classWorkbook(const classroom::Roster& roster, const LessonCache& lessons);
 
-/// Returns one student's exercise results, ordered by when each exercise was started.
-std::vector<classroom::ExerciseResult> resultsInOrder(const classroom::Seat& seat);
-int minutesWorked(const classroom::ExerciseResult& result);
 QDate localDay(Time at);
 
 } // namespace halab::app
