@@ -1,9 +1,9 @@
 #include "gui/learn/course/course_list.h"
 
 #include "gui/learn/course/chapter_card.h"
-#include "gui/learn/course/course_accessible.h"
 #include "gui/learn/course/exercise_row.h"
 
+#include <QAccessibleWidget>
 #include <QGridLayout>
 #include <QKeyEvent>
 
@@ -12,11 +12,46 @@
 
 namespace halab::app {
 
+namespace {
+
+class ExerciseRowAccessible : public QAccessibleWidget {
+public:
+    explicit ExerciseRowAccessible(ExerciseRow* row)
+        : QAccessibleWidget(row, QAccessible::ListItem)
+        , m_row(row)
+    {
+    }
+
+    QStringList actionNames() const override { return {pressAction(), setFocusAction()}; }
+    void doAction(const QString& name) override
+    {
+        if (name == pressAction())
+            m_row->click();
+        else
+            QAccessibleWidget::doAction(name);
+    }
+
+private:
+    ExerciseRow* m_row; ///< The widget that this accessibility interface describes. The widget outlives the interface.
+};
+
+/// Exposes chapters to screen readers as lists, and exercises as list items that can be activated.
+QAccessibleInterface* createCourseAccessible(const QString&, QObject* object)
+{
+    if (auto* row = qobject_cast<ExerciseRow*>(object))
+        return new ExerciseRowAccessible(row);
+    if (auto* card = qobject_cast<ChapterCard*>(object))
+        return new QAccessibleWidget(card, QAccessible::List);
+    return nullptr;
+}
+
+} // namespace
+
 CourseList::CourseList(QWidget* parent)
     : QWidget(parent)
     , m_grid(new QGridLayout(this))
 {
-    installCourseAccessible();
+    QAccessible::installFactory(createCourseAccessible);
     m_grid->setContentsMargins(0, 0, 0, 0);
     m_grid->setHorizontalSpacing(18);
     m_grid->setVerticalSpacing(16);

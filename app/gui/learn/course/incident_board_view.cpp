@@ -3,7 +3,7 @@
 #include "gui/kit/theme/theme.h"
 #include "gui/kit/widgets/flow_layout.h"
 #include "gui/kit/widgets/text/display_text.h"
-#include "gui/kit/widgets/wrap_label.h"
+#include "gui/kit/widgets/widget_factories.h"
 #include "gui/kit/widgets/wrapped_text.h"
 
 #include <QAbstractButton>
@@ -137,10 +137,7 @@ void IncidentBoardView::showBoard(const IncidentBoard& board)
     auto* column = new QVBoxLayout(content);
     column->setContentsMargins(boardMargin, 0, boardMargin, boardMargin);
     const auto addLabel = [&](const QString& text, const char* role) {
-        auto* label = new WrapLabel(content);
-        label->setProperty("role", role);
-        label->setText(text);
-        column->addWidget(label);
+        column->addWidget(makePlainLabel(text, role, content));
     };
     addLabel(
         tr("To solve a case, repair its cause and point to the evidence. Each variant of a case has another cause."),

@@ -1,6 +1,6 @@
 #include "gui/learn/course/next_exercise_card.h"
 
-#include "gui/kit/widgets/wrap_label.h"
+#include "gui/kit/widgets/widget_factories.h"
 #include "gui/learn/course/cluster_thumbnail.h"
 #include "gui/learn/course/text_scaling.h"
 
@@ -55,9 +55,9 @@ NextExerciseCard::NextExerciseCard(QWidget* parent)
     : QFrame(parent)
     , m_thumbnail(new ClusterThumbnail(this))
     , m_contentLayout(new QHBoxLayout)
-    , m_reasonLabel(new WrapLabel(this))
+    , m_reasonLabel(makePlainLabel({}, "muted", this))
     , m_title(new WrapLabel(this))
-    , m_description(new WrapLabel(this))
+    , m_description(makePlainLabel({}, "muted", this))
     , m_levelBadge(new QLabel(this))
     , m_durationAndPointsLabel(new QLabel(this))
     , m_button(new QPushButton(this))
@@ -69,8 +69,6 @@ NextExerciseCard::NextExerciseCard(QWidget* parent)
     outerLayout->addWidget(m_thumbnail);
     auto* texts = new QVBoxLayout;
     texts->setSpacing(3);
-    m_reasonLabel->setProperty("role", "muted");
-    m_description->setProperty("role", "muted");
     m_durationAndPointsLabel->setProperty("role", "muted");
     auto* facts = new QHBoxLayout;
     facts->setSpacing(10);

@@ -5,12 +5,10 @@
 #include "gui/kit/widgets/text/display_text.h"
 #include "gui/kit/widgets/text/markup.h"
 #include "gui/kit/widgets/widget_factories.h"
-#include "gui/kit/widgets/wrap_label.h"
 
 #include <QClipboard>
 #include <QGuiApplication>
 #include <QHBoxLayout>
-#include <QLabel>
 #include <QToolButton>
 #include <QVBoxLayout>
 
@@ -40,10 +38,8 @@ CommandCard::CommandCard(const Options& options, QWidget* parent)
     m_expandButton->setChecked(options.isInitiallyOpen);
     m_expandButton->setFocusPolicy(Qt::StrongFocus);
     m_introLabel = makePlainLabel(options.introduction, "muted", this);
-    m_commandLabel = new WrapLabel(this);
+    m_commandLabel = makeSelectableLabel({}, this);
     m_commandLabel->setFont(Theme::mono(0.95));
-    m_commandLabel->setTextFormat(Qt::PlainText);
-    m_commandLabel->setTextInteractionFlags(Qt::TextSelectableByMouse);
     m_lookLabel = new WrapLabel(this);
     m_lookLabel->setObjectName(options.name + QStringLiteral("Look"));
     m_copyButton = new QToolButton(this);

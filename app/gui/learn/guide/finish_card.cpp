@@ -10,7 +10,7 @@
 #include "gui/kit/widgets/text/glossary_links.h"
 #include "gui/kit/widgets/text/markup.h"
 #include "gui/kit/widgets/text/term_label.h"
-#include "gui/kit/widgets/wrap_label.h"
+#include "gui/kit/widgets/widget_factories.h"
 #include "gui/learn/guide/incident_debrief_view.h"
 #include "gui/learn/guide/prediction_view.h"
 #include "gui/learn/guide/wrapping_button.h"
@@ -83,12 +83,9 @@ FinishCard::FinishCard(QWidget* parent)
     m_score->setObjectName(QStringLiteral("finishScore"));
     m_score->setFont(Theme::font(1.15, QFont::DemiBold));
     m_score->setContentsMargins(0, 6, 0, 0);
-    m_lostPointsLabel = new WrapLabel(this);
-    m_lostPointsLabel->setTextFormat(Qt::PlainText);
+    m_lostPointsLabel = makePlainLabel({}, "muted", this);
     m_lostPointsLabel->setObjectName(QStringLiteral("losses"));
-    m_lostPointsLabel->setProperty("role", "muted");
-    m_nextTitle = new WrapLabel(this);
-    m_nextTitle->setTextFormat(Qt::PlainText);
+    m_nextTitle = makePlainLabel({}, "", this);
     m_nextButton = new QPushButton(tr("Next exercise"), this);
     m_nextButton->setObjectName(QStringLiteral("finishNext"));
     m_homeButton = new QPushButton(tr("All exercises"), this);

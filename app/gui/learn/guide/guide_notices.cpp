@@ -6,7 +6,7 @@
 #include "gui/kit/widgets/score_bar.h"
 #include "gui/kit/widgets/spinner.h"
 #include "gui/kit/widgets/text/display_text.h"
-#include "gui/kit/widgets/wrap_label.h"
+#include "gui/kit/widgets/widget_factories.h"
 
 #include <QFrame>
 #include <QHBoxLayout>
@@ -31,8 +31,7 @@ GuideNotices::GuideNotices(QWidget* parent)
     auto* problem = new QVBoxLayout(m_problemCard);
     problem->setContentsMargins(14, 10, 14, 10);
     problem->setSpacing(6);
-    m_problemText = new WrapLabel(m_problemCard);
-    m_problemText->setTextFormat(Qt::PlainText);
+    m_problemText = makePlainLabel({}, "", m_problemCard);
     problem->addWidget(m_problemText);
     m_repairButtons = new QVBoxLayout;
     m_repairButtons->setSpacing(6);
@@ -52,9 +51,8 @@ QFrame* GuideNotices::makeWaitingCard()
     texts->setSpacing(2);
     m_waitingTitle = new QLabel(m_waitingCard);
     m_waitingTitle->setFont(Theme::font(1.0, QFont::DemiBold));
-    m_waitingText = new WrapLabel(m_waitingCard);
+    m_waitingText = makePlainLabel({}, "muted", m_waitingCard);
     m_waitingText->setObjectName(QStringLiteral("waitingText"));
-    m_waitingText->setProperty("role", "muted");
     texts->addWidget(m_waitingTitle);
     texts->addWidget(m_waitingText);
     row->addWidget(new Spinner(m_waitingCard), 0, Qt::AlignTop);
@@ -163,8 +161,7 @@ FinalCountdownCard::FinalCountdownCard(QWidget* parent)
     auto* column = new QVBoxLayout(this);
     column->setContentsMargins(14, 12, 14, 12);
     column->setSpacing(6);
-    m_text = new WrapLabel(this);
-    m_text->setTextFormat(Qt::PlainText);
+    m_text = makePlainLabel({}, "", this);
     m_bar = new ScoreBar(this);
     column->addWidget(m_text);
     column->addWidget(m_bar);

@@ -8,7 +8,6 @@
 #include "gui/kit/widgets/text/markup.h"
 #include "gui/kit/widgets/text/term_label.h"
 #include "gui/kit/widgets/widget_factories.h"
-#include "gui/kit/widgets/wrap_label.h"
 #include "gui/learn/guide/browser_way_card.h"
 #include "gui/learn/guide/command_card.h"
 #include "gui/learn/guide/finish_card.h"
@@ -22,7 +21,6 @@
 
 #include <QApplication>
 #include <QHBoxLayout>
-#include <QLabel>
 #include <QPushButton>
 #include <QScrollArea>
 #include <QScrollBar>
@@ -58,9 +56,7 @@ GuidePanel::GuidePanel(QWidget* parent)
 {
     setObjectName(QStringLiteral("guidePanel"));
     setAccessibleName(tr("Guide"));
-    auto* outer = new QVBoxLayout(this);
-    outer->setContentsMargins(0, 0, 0, 0);
-    outer->setSpacing(0);
+    auto* outer = makeTightColumn(this);
     m_stepBar = new StepBar(this);
     m_stepBar->hide();
     connect(m_stepBar, &StepBar::stepClicked, this, &GuidePanel::reviewStep);
@@ -91,10 +87,8 @@ GuidePanel::GuidePanel(QWidget* parent)
     connect(m_scroll->verticalScrollBar(), &QScrollBar::rangeChanged, this, &GuidePanel::closeCutTryCard,
         Qt::QueuedConnection);
     outer->addLayout(new CollapsingMarginLayout(m_productionCard, {12, 6, 12, 6}));
-    m_pausedNote = new WrapLabel(this);
+    m_pausedNote = makePlainLabel(tr("The lab waits until you go on."), "muted", this);
     m_pausedNote->setObjectName(QStringLiteral("timeWaits"));
-    m_pausedNote->setProperty("role", "muted");
-    m_pausedNote->setText(tr("The lab waits until you go on."));
     m_pausedNote->hide();
     outer->addLayout(new CollapsingMarginLayout(m_pausedNote, {18, 4, 18, 0}));
     outer->addLayout(new CollapsingMarginLayout(makeNextStepButton(), {18, 4, 18, 10}));

@@ -1,17 +1,13 @@
 // Builds the footer and scroll area of GuidePanel.
 
 #include "gui/kit/platform/frame.h"
-#include "gui/kit/theme/theme.h"
 #include "gui/kit/widgets/widget_factories.h"
-#include "gui/kit/widgets/wrap_label.h"
 #include "gui/learn/guide/finish_card.h"
 #include "gui/learn/guide/guide_notices.h"
 #include "gui/learn/guide/guide_panel.h"
 #include "gui/learn/guide/help_buttons.h"
 
 #include <QHBoxLayout>
-#include <QLabel>
-#include <QPushButton>
 #include <QScrollArea>
 #include <QScrollBar>
 #include <QVBoxLayout>
@@ -21,9 +17,7 @@ namespace halab::app {
 QWidget* GuidePanel::makeFooter()
 {
     m_footer = new QWidget(this);
-    auto* column = new QVBoxLayout(m_footer);
-    column->setContentsMargins(0, 0, 0, 0);
-    column->setSpacing(0);
+    auto* column = makeTightColumn(m_footer);
     column->addWidget(makeHairline(m_footer));
     auto* row = new QHBoxLayout;
     row->setContentsMargins(isEmbedded() ? QMargins(0, 9, 0, 0) : QMargins(18, 9, 18, 10));
@@ -66,9 +60,8 @@ QWidget* GuidePanel::makeStepsArea()
     connect(m_finishCard, &FinishCard::showEventRequested, this, &GuidePanel::showEventRequested);
     for (QWidget* widget : std::initializer_list<QWidget*>{m_finalCountdown, m_finishCard, m_notices})
         m_column->addWidget(widget);
-    m_translationCredit = new WrapLabel(m_content);
+    m_translationCredit = makePlainLabel({}, "muted", m_content);
     m_translationCredit->setObjectName(QStringLiteral("translation"));
-    m_translationCredit->setProperty("role", "muted");
     m_translationCredit->hide();
     m_column->addWidget(m_translationCredit);
     m_column->addStretch(1);

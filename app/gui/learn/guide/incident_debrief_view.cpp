@@ -5,7 +5,6 @@
 #include "gui/kit/widgets/text/display_text.h"
 #include "gui/kit/widgets/text/term_label.h"
 #include "gui/kit/widgets/widget_factories.h"
-#include "gui/kit/widgets/wrap_label.h"
 #include "gui/learn/guide/card_panels.h"
 #include "gui/learn/guide/command_card.h"
 #include "lab/words/incident_words.h"
@@ -20,10 +19,9 @@ IncidentDebriefView::IncidentDebriefView(const lab::IncidentReport& report, QWid
 {
     m_column->setContentsMargins(0, 0, 0, 0);
     m_column->setSpacing(8);
-    auto* heading = new WrapLabel(this);
+    auto* heading = makePlainLabel(sanitizeLine(report.heading), "", this);
     heading->setObjectName(QStringLiteral("incidentHeading"));
     heading->setFont(Theme::font(1.5, QFont::Bold));
-    heading->setText(sanitizeLine(report.heading));
     if (report.outcome == lab::IncidentReport::Outcome::Solved)
         heading->setProperty("role", "ok");
     m_column->addWidget(heading);

@@ -2,7 +2,7 @@
 
 #include "gui/kit/theme/theme.h"
 #include "gui/kit/widgets/text/display_text.h"
-#include "gui/kit/widgets/wrap_label.h"
+#include "gui/kit/widgets/widget_factories.h"
 
 #include <QToolButton>
 #include <QVBoxLayout>
@@ -41,9 +41,7 @@ LintList::LintList(QWidget* parent)
     m_column = new QVBoxLayout(m_rows);
     m_column->setContentsMargins(0, 0, 0, 0);
     m_column->setSpacing(6);
-    m_note = new WrapLabel(this);
-    m_note->setTextFormat(Qt::PlainText);
-    m_note->setProperty("role", "muted");
+    m_note = makePlainLabel({}, "muted", this);
     column->addWidget(m_rows);
     column->addWidget(m_note);
     hide();
@@ -106,9 +104,7 @@ QWidget* LintList::makeRow(const lab::LintFinding& finding)
     auto* column = new QVBoxLayout(box);
     column->setContentsMargins(10, 6, 10, 5);
     column->setSpacing(1);
-    auto* text = new WrapLabel(box);
-    text->setTextFormat(Qt::PlainText);
-    text->setText(sanitizeText(finding.message).remove(u'`'));
+    auto* text = makePlainLabel(sanitizeText(finding.message).remove(u'`'), "", box);
     column->addWidget(text);
     if (finding.node.empty())
         return box;

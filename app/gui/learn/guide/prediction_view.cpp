@@ -1,11 +1,9 @@
 #include "gui/learn/guide/prediction_view.h"
 
-#include "base/i18n.h"
 #include "gui/kit/theme/theme.h"
 #include "gui/kit/widgets/card_widget.h"
 #include "gui/kit/widgets/text/display_text.h"
 #include "gui/kit/widgets/widget_factories.h"
-#include "gui/kit/widgets/wrap_label.h"
 #include "gui/learn/guide/duration_breakdown_bar.h"
 
 #include <QGridLayout>
@@ -135,12 +133,7 @@ QWidget* PredictionFeedback::makeOutcome(const lab::GuideQuestionView& question)
     auto* column = new QVBoxLayout(outcome);
     column->setContentsMargins(0, 0, 0, 0);
     column->setSpacing(3);
-    const auto makeText = [&](const QString& text) {
-        auto* label = makeSelectableLabel(text, outcome);
-        label->setTextFormat(Qt::PlainText);
-        return label;
-    };
-    auto* prompt = makeText(sanitizeText(question.prompt));
+    auto* prompt = makeSelectableLabel(sanitizeText(question.prompt), outcome);
     prompt->setProperty("role", "muted");
     column->addWidget(prompt);
     auto* row = new QHBoxLayout;
@@ -153,7 +146,7 @@ QWidget* PredictionFeedback::makeOutcome(const lab::GuideQuestionView& question)
         value->setAccessibleName(PredictionView::tr("result: %1").arg(value->text()));
         row->addWidget(value);
     }
-    auto* verdict = makeText(sanitizeLine(question.predictionVerdict()));
+    auto* verdict = makeSelectableLabel(sanitizeLine(question.predictionVerdict()), outcome);
     verdict->setFont(Theme::font(1.0, QFont::DemiBold));
     verdict->setProperty("role", question.isPredictionCorrect() ? "ok" : "");
     row->addWidget(verdict, 1, Qt::AlignVCenter);
@@ -163,7 +156,7 @@ QWidget* PredictionFeedback::makeOutcome(const lab::GuideQuestionView& question)
         connect(bar, &DurationBreakdownBar::showEventRequested, this, &PredictionFeedback::showEventRequested);
         column->addWidget(bar);
     } else if (!question.explanation.empty()) {
-        column->addWidget(makeText(sanitizeText(question.explanation)));
+        column->addWidget(makeSelectableLabel(sanitizeText(question.explanation), outcome));
     }
     return outcome;
 }

@@ -4,11 +4,10 @@
 #include "gui/kit/widgets/choice_button.h"
 #include "gui/kit/widgets/controls/number_field.h"
 #include "gui/kit/widgets/text/display_text.h"
-#include "gui/kit/widgets/wrap_label.h"
+#include "gui/kit/widgets/widget_factories.h"
 
 #include <QButtonGroup>
 #include <QHBoxLayout>
-#include <QLabel>
 #include <QPushButton>
 #include <QToolButton>
 #include <QVBoxLayout>
@@ -61,8 +60,7 @@ constexpr int questionSpacing = 8;
 
 WrapLabel* makeFeedbackLabel(QWidget* parent)
 {
-    auto* label = new WrapLabel(parent);
-    label->setTextFormat(Qt::PlainText);
+    auto* label = makePlainLabel({}, "", parent);
     label->setObjectName(QStringLiteral("told"));
     label->hide();
     return label;
@@ -130,8 +128,7 @@ void QuestionBox::addChoices(const lab::GuideQuestionView& question)
     auto& entry = m_entries.emplace_back();
     entry.id = question.id;
     const auto prompt = sanitizeText(question.prompt);
-    auto* label = new WrapLabel(this);
-    label->setText(prompt);
+    auto* label = makePlainLabel(prompt, "", this);
     label->setFont(Theme::font(1.0, QFont::DemiBold));
     m_column->addWidget(label);
     auto* group = new QButtonGroup(this);
@@ -210,8 +207,7 @@ void QuestionBox::addPlace(const lab::ChoiceLocationView& place)
 void QuestionBox::addNumber(const lab::GuideQuestionView& question)
 {
     const auto prompt = sanitizeText(question.prompt);
-    auto* label = new WrapLabel(this);
-    label->setText(sanitizeLabel(prompt)); // & would mark a mnemonic in a buddy label
+    auto* label = makePlainLabel(sanitizeLabel(prompt), "", this); // & would mark a mnemonic in a buddy label
     auto* field = new NumberField(this);
     connect(field, &NumberField::submitted, this, &QuestionBox::answerNumbers);
     field->setObjectName(QStringLiteral("number:") + QString::fromStdString(question.id));
@@ -264,12 +260,9 @@ void QuestionBox::showMessage(Entry& entry, const lab::CheckView& check, const l
 {
     using Mark = ChoiceButton::Mark;
     const bool isRight = check.verdict == lab::ExerciseVerdict::Pass, isWrong = check.isAnswerWrong(question);
-    const auto contains = [](const std::vector<std::string>& list, const std::string& item) {
-        return std::ranges::find(list, item) != list.end();
-    };
     for (const auto& [value, button] : entry.choices) {
-        const bool isFound = contains(question.correctChoices, value),
-                   isMissed = contains(question.wrongChoices, value);
+        const bool isFound = std::ranges::contains(question.correctChoices, value),
+                   isMissed = std::ranges::contains(question.wrongChoices, value);
         const bool isChosen = question.requiresAllCorrect ? isFound || isMissed : value == question.answer;
         if (question.requiresAllCorrect && button->isGraded() && !isChosen)
             button->setChecked(false); // the step has begun again
@@ -289,7 +282,7 @@ void QuestionBox::showMessage(Entry& entry, const lab::CheckView& check, const l
     if (question.answer.empty())
         qDeleteAll(std::exchange(entry.objections, {})); // the step has begun again
     for (const lab::ChoiceReply& reply : question.earlierReplies)
-        if (reply.isWrong && !m_isPrediction && contains(question.wrongChoices, reply.choice))
+        if (reply.isWrong && !m_isPrediction && std::ranges::contains(question.wrongChoices, reply.choice))
             showObjection(entry, reply.choice, sanitizeText(reply.feedback));
     if (isWrong && !isRight && !m_isPrediction && showObjection(entry, question.answer, text))
         text.clear();

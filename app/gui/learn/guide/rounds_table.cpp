@@ -4,7 +4,7 @@
 #include "gui/kit/theme/theme.h"
 #include "gui/kit/widgets/card_widget.h"
 #include "gui/kit/widgets/text/display_text.h"
-#include "gui/kit/widgets/wrap_label.h"
+#include "gui/kit/widgets/widget_factories.h"
 
 #include <QGridLayout>
 #include <QLabel>
@@ -44,15 +44,12 @@ RoundRow::RoundRow(QWidget* parent)
     grid->setVerticalSpacing(2);
     grid->setColumnStretch(1, 1);
     m_statusIcon = new RowMark(CardRow::Mark::Todo, this);
-    m_title = new WrapLabel(this);
-    m_title->setTextFormat(Qt::PlainText);
+    m_title = makePlainLabel({}, "", this);
     m_sentCountLabel = new QLabel(this);
     m_delayLabel = new QLabel(this);
     m_points = new QLabel(this);
     m_points->setProperty("role", "muted");
-    m_failureLabel = new WrapLabel(this);
-    m_failureLabel->setTextFormat(Qt::PlainText);
-    m_failureLabel->setProperty("role", "error");
+    m_failureLabel = makePlainLabel({}, "error", this);
     m_failureLabel->hide();
     m_sentCountLabel->setMinimumWidth(qRound(sentColumnWidth * Theme::letter()));
     m_delayLabel->setMinimumWidth(qRound(delayColumnWidth * Theme::letter()));
@@ -64,9 +61,7 @@ RoundRow::RoundRow(QWidget* parent)
         label->setAlignment(Qt::AlignRight);
         grid->addWidget(label, 0, column++, Qt::AlignTop | Qt::AlignRight);
     }
-    m_compactSummary = new WrapLabel(this);
-    m_compactSummary->setTextFormat(Qt::PlainText);
-    m_compactSummary->setProperty("role", "muted");
+    m_compactSummary = makePlainLabel({}, "muted", this);
     grid->addWidget(m_compactSummary, 1, 1, 1, 4);
     grid->addWidget(m_failureLabel, 2, 1, 1, 4);
     updateColumnVisibility();

@@ -5,7 +5,6 @@
 #include "gui/kit/widgets/text/display_text.h"
 #include "gui/kit/widgets/text/term_label.h"
 #include "gui/kit/widgets/widget_factories.h"
-#include "gui/kit/widgets/wrap_label.h"
 #include "gui/learn/guide/check_row.h"
 #include "gui/learn/guide/lint_list.h"
 #include "gui/learn/guide/prediction_view.h"
@@ -20,7 +19,6 @@
 #include "gui/learn/guide/wrapping_button.h"
 
 #include <QApplication>
-#include <QHBoxLayout>
 #include <QLabel>
 #include <QPushButton>
 #include <QVBoxLayout>
@@ -159,13 +157,11 @@ void StepCard::makeChecksSection(const lab::StepView& step)
     m_trials = new TrialList(m_checksSection);
     connect(m_trials, &TrialList::watchRequested, this, &StepCard::watchTrialRequested);
     column->addWidget(m_trials);
-    m_movesLabel = new WrapLabel(m_checksSection);
+    m_movesLabel = makePlainLabel({}, "", m_checksSection);
     m_movesLabel->setObjectName(QStringLiteral("moves"));
-    m_movesLabel->setTextFormat(Qt::PlainText);
     m_movesLabel->setVisible(step.moves.has_value());
     column->addWidget(m_movesLabel);
-    m_retryMessage = new WrapLabel(m_checksSection);
-    m_retryMessage->setTextFormat(Qt::PlainText);
+    m_retryMessage = makePlainLabel({}, "", m_checksSection);
     m_retryMessage->setFont(Theme::font(1.0, QFont::DemiBold));
     column->addWidget(m_retryMessage);
     m_undoButton = new QPushButton(tr("Undo"), m_checksSection);

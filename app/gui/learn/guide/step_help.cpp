@@ -4,7 +4,6 @@
 #include "gui/kit/widgets/text/display_text.h"
 #include "gui/kit/widgets/text/term_label.h"
 #include "gui/kit/widgets/widget_factories.h"
-#include "gui/kit/widgets/wrap_label.h"
 
 #include <QApplication>
 #include <QFrame>
@@ -28,8 +27,7 @@ StepHelp::StepHelp(QWidget* parent)
     hintLayout->setContentsMargins(12, 9, 12, 9);
     m_hints = new TermLabel(m_hintBox);
     hintLayout->addWidget(m_hints);
-    m_solveStatus = new WrapLabel(this);
-    m_solveStatus->setTextFormat(Qt::PlainText);
+    m_solveStatus = makePlainLabel({}, "", this);
     makeConfirmation();
     for (QWidget* widget : std::initializer_list<QWidget*>{m_hintBox, m_solveStatus, m_confirmation}) {
         column->addWidget(widget);

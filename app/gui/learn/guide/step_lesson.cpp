@@ -2,7 +2,7 @@
 
 #include "gui/kit/theme/theme.h"
 #include "gui/kit/widgets/text/display_text.h"
-#include "gui/kit/widgets/wrap_label.h"
+#include "gui/kit/widgets/widget_factories.h"
 #include "gui/learn/guide/duration_breakdown_bar.h"
 
 #include <QVBoxLayout>
@@ -12,31 +12,25 @@ namespace halab::app {
 StepLesson::StepLesson(int number, QWidget* parent)
     : QWidget(parent)
     , m_number(number)
-    , m_label(new WrapLabel(this))
-    , m_doneTitle(new WrapLabel(this))
-    , m_headline(new WrapLabel(this))
-    , m_explanation(new WrapLabel(this))
-    , m_replayNote(new WrapLabel(this))
+    , m_label(makePlainLabel({}, "section", this))
+    , m_doneTitle(makePlainLabel({}, "ok", this))
+    , m_headline(makePlainLabel({}, "", this))
+    , m_explanation(makeSelectableLabel({}, this))
+    , m_replayNote(makePlainLabel({}, "muted", this))
 {
     auto* column = new QVBoxLayout(this);
     column->setContentsMargins(0, 0, 0, 4);
     column->setSpacing(1);
-    for (auto* label : {m_label, m_doneTitle, m_headline, m_explanation, m_replayNote}) {
-        label->setTextFormat(Qt::PlainText);
+    for (auto* label : {m_label, m_doneTitle, m_headline, m_explanation, m_replayNote})
         column->addWidget(label);
-    }
-    m_label->setProperty("role", "section");
     m_label->setFont(Theme::font(0.85, QFont::DemiBold));
-    m_doneTitle->setProperty("role", "ok");
     m_doneTitle->setContentsMargins(0, 0, 0, 8);
     m_headline->setObjectName(QStringLiteral("stepHeadline"));
     m_headline->setFont(Theme::font(1.5, QFont::DemiBold));
     m_explanation->setObjectName(QStringLiteral("stepExplanation"));
     m_explanation->setFont(Theme::font(1.1));
     m_explanation->setContentsMargins(0, 6, 0, 4);
-    m_explanation->setTextInteractionFlags(Qt::TextSelectableByMouse);
     m_replayNote->setObjectName(QStringLiteral("replayNote"));
-    m_replayNote->setProperty("role", "muted");
     m_replayNote->setContentsMargins(0, 4, 0, 0);
 
     m_replayNote->hide();
