@@ -5,7 +5,7 @@
 #include "gui/kit/widgets/controls/combo_box.h"
 #include "gui/kit/widgets/message.h"
 #include "gui/kit/widgets/text/display_text.h"
-#include "gui/kit/widgets/wrap_label.h"
+#include "gui/kit/widgets/widget_factories.h"
 
 #include <QHBoxLayout>
 #include <QLabel>
@@ -136,7 +136,7 @@ AnswerCard::AnswerCard(const QString& title, bool isPrediction, QWidget* parent)
     : QFrame(parent)
     , m_isPrediction(isPrediction)
     , m_questionCombo(new ComboBox(this))
-    , m_questionLabel(new WrapLabel(this))
+    , m_questionLabel(makePlainLabel({}, "muted", this))
     , m_bars(new AnswerBars(this))
     , m_explainButton(new QPushButton(tr("Explain to all…"), this))
 {
@@ -157,7 +157,6 @@ AnswerCard::AnswerCard(const QString& title, bool isPrediction, QWidget* parent)
     head->addStretch(1);
     head->addWidget(m_questionCombo, 4);
     head->addWidget(m_explainButton);
-    m_questionLabel->setProperty("role", "muted");
     column->addLayout(head);
     column->addWidget(m_questionLabel);
     column->addWidget(m_bars);

@@ -4,7 +4,6 @@
 #include "gui/kit/theme/theme.h"
 #include "gui/kit/widgets/text/missing_glyphs.h"
 #include "gui/kit/widgets/widget_factories.h"
-#include "gui/kit/widgets/wrap_label.h"
 #include "gui/learn/report/glyph_warning.h"
 
 #include <QDialogButtonBox>
@@ -20,7 +19,7 @@ CertificateDialog::CertificateDialog(const Certificate& certificate, QWidget* pa
     , m_certificate(certificate)
     , m_name(new QLineEdit(certificate.name, this))
     , m_course(new QLineEdit(certificate.course.isEmpty() ? defaultCourseTitle() : certificate.course, this))
-    , m_errorLabel(new WrapLabel(this))
+    , m_errorLabel(makePlainLabel({}, "error", this))
 {
     constexpr int margin = 22, widthInChars = 38;
     setObjectName(QStringLiteral("myCertificate"));
@@ -29,9 +28,8 @@ CertificateDialog::CertificateDialog(const Certificate& certificate, QWidget* pa
     auto* column = new QVBoxLayout(this);
     column->setContentsMargins(margin, 18, margin, 16);
     column->setSpacing(12);
-    auto* title = new WrapLabel(this);
+    auto* title = makePlainLabel(tr("Save my certificate"), "", this);
     title->setFont(Theme::font(1.2, QFont::DemiBold));
-    title->setText(tr("Save my certificate"));
     m_name->setObjectName(QStringLiteral("certificateName"));
     m_course->setObjectName(QStringLiteral("certificateCourse"));
     for (auto* field : {m_name, m_course})
@@ -44,7 +42,6 @@ CertificateDialog::CertificateDialog(const Certificate& certificate, QWidget* pa
         tr("One page as PDF, with the exercises that you have completed and what you can do now. Exercises: %1")
             .arg(certificate.passedCount()),
         "muted", this);
-    m_errorLabel->setProperty("role", "error");
     m_errorLabel->hide();
     auto* buttons = new QDialogButtonBox(QDialogButtonBox::Cancel, this);
     auto* save = buttons->addButton(tr("&Save…"), QDialogButtonBox::AcceptRole);

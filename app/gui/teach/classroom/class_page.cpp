@@ -86,7 +86,7 @@ void ClassPage::beginClass()
     m_isFrozen = false;
     m_freeze->setText(tr("Pause all"));
     m_grid->selectSeats({});
-    m_order.clear();
+    m_seatOrder.clear();
     watchSeat(0);
     setFilter(Filter::All);
 }
@@ -105,9 +105,12 @@ QList<SeatView> ClassPage::buildSeatViews()
     const auto now = m_classHost.now();
     QList<SeatView> seats;
     seats.reserve(qsizetype(roster.seats().size()));
-    for (const auto& [number, seat] : roster.seats())
+    for (const auto& [number, seat] : roster.seats()) {
         seats.append(seatViewOf(seat, roster.task(), m_classHost.lessons(), now));
-    m_order.arrange(seats);
+        if (!m_seatOrder.contains(number))
+            m_seatOrder.append(number);
+    }
+    std::ranges::stable_sort(seats, {}, [this](const SeatView& seat) { return m_seatOrder.indexOf(seat.number); });
     return seats;
 }
 

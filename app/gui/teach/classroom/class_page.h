@@ -3,7 +3,6 @@
 // The teacher's overview of the class: each student's progress, who needs help, and their answers.
 
 #include "gui/teach/classroom/class_host.h"
-#include "gui/teach/classroom/seats/seat_order.h"
 #include "gui/teach/classroom/seats/seat_view.h"
 
 #include <QWidget>
@@ -105,7 +104,9 @@ private:
     static constexpr int cardsMax = 60;
 
     Filter m_filter = Filter::All;
-    SeatOrder m_order;
+    /// The seat numbers in the order that the teacher has arranged. It lasts while the class is open, and includes
+    /// students who are offline or filtered out.
+    QList<int> m_seatOrder;
     /// The teacher's choice of table or cards; std::nullopt to decide by class size.
     std::optional<bool> m_wantsTable;
     /// The seat number of the student whose lab is shown, or 0 if the teacher is watching nobody.
@@ -118,10 +119,8 @@ private:
     QToolButton* m_back = nullptr;
     ElidedLabel* m_exercise = nullptr;
     QLabel* m_clock = nullptr;
-    QPushButton* m_nextExerciseButton = nullptr;
     QPushButton* m_freeze = nullptr;
     QPushButton* m_save = nullptr;
-    QPushButton* m_close = nullptr;
     QToolButton* m_theme = nullptr;
     WrapLabel* m_invitation = nullptr;
     QLabel* m_joinCode = nullptr;

@@ -1,12 +1,9 @@
 // Creates, lays out and connects the widgets of ClassPage.
 
 #include "gui/kit/theme/theme.h"
-#include "gui/kit/widgets/message.h"
 #include "gui/kit/widgets/page_stack.h"
-#include "gui/kit/widgets/text/display_text.h"
 #include "gui/kit/widgets/text/elided_label.h"
 #include "gui/kit/widgets/widget_factories.h"
-#include "gui/kit/widgets/wrap_label.h"
 #include "gui/teach/classroom/answer_card.h"
 #include "gui/teach/classroom/class_page.h"
 #include "gui/teach/classroom/plan/plan_strip.h"
@@ -39,9 +36,7 @@ ClassPage::ClassPage(ClassHost& classHost, QWidget* parent)
     , m_classHost(classHost)
 {
     setObjectName(QStringLiteral("classPage"));
-    auto* column = new QVBoxLayout(this);
-    column->setContentsMargins(0, 0, 0, 0);
-    column->setSpacing(0);
+    auto* column = makeTightColumn(this);
     column->addWidget(makeTopBar());
     auto* row = new QHBoxLayout;
     row->setSpacing(0);
@@ -87,7 +82,9 @@ void ClassPage::connectSeats()
     });
     connect(m_table, &SeatTable::selectedSeatsChanged, m_grid, &SeatGrid::selectSeats);
     connect(m_grid, &SeatGrid::moveRequested, this, [this](int seat, int other) {
-        m_order.move(seat, other);
+        const auto from = m_seatOrder.indexOf(seat), to = m_seatOrder.indexOf(other);
+        if (from >= 0 && to >= 0)
+            m_seatOrder.move(from, to);
         refresh();
     });
     constexpr int scrollMargin = 12;
@@ -139,17 +136,17 @@ QFrame* ClassPage::makeTopBar()
     m_exercise->setProperty("role", "muted");
     m_clock = new QLabel(bar);
     m_clock->setFont(Theme::mono(1.5));
-    m_nextExerciseButton = new QPushButton(tr("Next exercise…"), bar);
-    m_nextExerciseButton->setObjectName(QStringLiteral("nextExercise"));
-    m_nextExerciseButton->setToolTip(tr("Open another exercise for the whole class. Results so far are kept."));
+    auto* nextExerciseButton = new QPushButton(tr("Next exercise…"), bar);
+    nextExerciseButton->setObjectName(QStringLiteral("nextExercise"));
+    nextExerciseButton->setToolTip(tr("Open another exercise for the whole class. Results so far are kept."));
     m_freeze = new QPushButton(tr("Pause all"), bar);
     m_freeze->setObjectName(QStringLiteral("freezeAll"));
     m_freeze->setToolTip(tr("Pause the labs of all students"));
     m_save = new QPushButton(tr("Save…"), bar);
     m_save->setObjectName(QStringLiteral("saveResults"));
     m_save->setToolTip(tr("Save a spreadsheet (Ctrl+S), or the certificates"));
-    m_close = new QPushButton(tr("Close the class"), bar);
-    m_close->setObjectName(QStringLiteral("closeClass"));
+    auto* closeButton = new QPushButton(tr("Close the class"), bar);
+    closeButton->setObjectName(QStringLiteral("closeClass"));
     m_theme = makeIconButton(bar, "classTheme", tr("Light or dark"), QStringLiteral("Ctrl+T"));
     row->addWidget(m_back);
     row->addSpacing(4);
@@ -157,15 +154,15 @@ QFrame* ClassPage::makeTopBar()
     row->addWidget(m_exercise, 1);
     row->addWidget(m_clock);
     row->addStretch(1);
-    for (auto* button : {m_nextExerciseButton, m_freeze, m_save, m_close})
+    for (auto* button : {nextExerciseButton, m_freeze, m_save, closeButton})
         row->addWidget(button);
     row->addWidget(m_theme);
     connect(m_back, &QToolButton::clicked, this, &ClassPage::backRequested);
     connect(m_theme, &QToolButton::clicked, this, &ClassPage::themeToggleRequested);
-    connect(m_nextExerciseButton, &QPushButton::clicked, this, &ClassPage::changeExerciseRequested);
+    connect(nextExerciseButton, &QPushButton::clicked, this, &ClassPage::changeExerciseRequested);
     connect(m_freeze, &QPushButton::clicked, this, &ClassPage::toggleFreezeAll);
     connect(m_save, &QPushButton::clicked, this, &ClassPage::showSaveMenu);
-    connect(m_close, &QPushButton::clicked, this, &ClassPage::closeRequested);
+    connect(closeButton, &QPushButton::clicked, this, &ClassPage::closeRequested);
     return bar;
 }
 
@@ -176,9 +173,8 @@ QFrame* ClassPage::makeInvitation()
     auto* row = new QHBoxLayout(card);
     row->setContentsMargins(16, 8, 16, 8);
     row->setSpacing(16);
-    m_invitation = new WrapLabel(card);
+    m_invitation = makeSelectableLabel({}, card);
     m_invitation->setObjectName(QStringLiteral("invitation"));
-    m_invitation->setTextInteractionFlags(Qt::TextSelectableByMouse);
     m_joinCode = new QLabel(card);
     m_joinCode->setObjectName(QStringLiteral("classCode"));
     auto font = Theme::mono(1.5);
@@ -203,8 +199,9 @@ QFrame* ClassPage::makeChangeNotice()
     auto* row = new QHBoxLayout(m_labChangedNotice);
     row->setContentsMargins(16, 8, 16, 8);
     row->setSpacing(16);
-    auto* text = new WrapLabel(m_labChangedNotice);
-    text->setText(tr("You changed the files of this exercise. The students still have the earlier version."));
+    auto* text =
+        makePlainLabel(tr("You changed the files of this exercise. The students still have the earlier version."), "",
+            m_labChangedNotice);
     auto* send = new QPushButton(tr("Send it again…"), m_labChangedNotice);
     send->setObjectName(QStringLiteral("sendAgain"));
     connect(send, &QPushButton::clicked, this, &ClassPage::resendRequested);

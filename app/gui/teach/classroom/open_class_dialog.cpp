@@ -4,7 +4,7 @@
 #include "gui/kit/theme/theme.h"
 #include "gui/kit/widgets/controls/combo_box.h"
 #include "gui/kit/widgets/text/display_text.h"
-#include "gui/kit/widgets/wrap_label.h"
+#include "gui/kit/widgets/widget_factories.h"
 #include "gui/teach/classroom/reach_check.h"
 #include "gui/teach/classroom/web_build_notice.h"
 
@@ -25,7 +25,7 @@ OpenClassDialog::OpenClassDialog(const QString& exercise, const QList<InterfaceA
     , m_port(new QSpinBox(this))
     , m_accessNotice(new WrapLabel(this))
     , m_check(new ReachCheck(this))
-    , m_errorLabel(new WrapLabel(this))
+    , m_errorLabel(makePlainLabel({}, "error", this))
 {
     constexpr int margin = 22, widthInChars = 38, portMax = 65535, portMin = 1024;
     setObjectName(QStringLiteral("openClass"));
@@ -34,12 +34,10 @@ OpenClassDialog::OpenClassDialog(const QString& exercise, const QList<InterfaceA
     auto* column = new QVBoxLayout(this);
     column->setContentsMargins(margin, 18, margin, 16);
     column->setSpacing(12);
-    auto* title = new WrapLabel(this);
+    auto* title = makePlainLabel(tr("A class with “%1”").arg(exercise), "", this);
     title->setFont(Theme::font(1.2, QFont::DemiBold));
-    title->setText(tr("A class with “%1”").arg(exercise));
-    auto* description = new WrapLabel(this);
-    description->setText(
-        tr("Students join from their own machines. You see the progress of each student, and you can help."));
+    auto* description = makePlainLabel(
+        tr("Students join from their own machines. You see the progress of each student, and you can help."), "", this);
     m_address->setObjectName(QStringLiteral("classAddress"));
     m_address->addItem(tr("127.0.0.1, this machine only"));
     for (const auto& candidate : interfaces) { // the interface of the default route, if any, comes first
@@ -64,7 +62,6 @@ OpenClassDialog::OpenClassDialog(const QString& exercise, const QList<InterfaceA
     inside->setSpacing(10);
     inside->addWidget(m_accessNotice);
     inside->addWidget(m_check);
-    m_errorLabel->setProperty("role", "error");
     m_errorLabel->hide();
     auto* buttons = new QDialogButtonBox(QDialogButtonBox::Cancel, this);
     m_open = buttons->addButton(QString(), QDialogButtonBox::AcceptRole);

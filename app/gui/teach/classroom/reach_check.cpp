@@ -3,7 +3,7 @@
 #include "classroom/reach_test.h"
 #include "gui/kit/theme/theme.h"
 #include "gui/kit/widgets/text/display_text.h"
-#include "gui/kit/widgets/wrap_label.h"
+#include "gui/kit/widgets/widget_factories.h"
 
 #include <QPushButton>
 #include <QVBoxLayout>
@@ -14,14 +14,13 @@ namespace halab::app {
 
 ReachCheck::ReachCheck(QWidget* parent)
     : QWidget(parent)
-    , m_statusLabel(new WrapLabel(this))
+    , m_statusLabel(makeSelectableLabel({}, this))
     , m_button(new QPushButton(this))
 {
     constexpr int adviceDelayMs = 30'000;
     m_adviceTimer.setSingleShot(true);
     m_adviceTimer.setInterval(adviceDelayMs);
     m_statusLabel->setObjectName(QStringLiteral("reachSaid"));
-    m_statusLabel->setTextInteractionFlags(Qt::TextSelectableByMouse);
     m_button->setObjectName(QStringLiteral("testReach"));
     auto* column = new QVBoxLayout(this);
     column->setContentsMargins(0, 0, 0, 0);

@@ -3,7 +3,7 @@
 #include "common/page_folder.h"
 #include "gui/kit/platform/files.h"
 #include "gui/kit/widgets/text/display_text.h"
-#include "gui/kit/widgets/wrap_label.h"
+#include "gui/kit/widgets/widget_factories.h"
 
 #include <QPushButton>
 #include <QVBoxLayout>
@@ -12,13 +12,12 @@ namespace halab::app {
 
 WebBuildNotice::WebBuildNotice(QWidget* parent)
     : QFrame(parent)
-    , m_text(new WrapLabel(this))
+    , m_text(makePlainLabel({}, "", this))
 {
     setObjectName(QStringLiteral("pageNotice"));
     setProperty("card", "warning");
     auto* column = new QVBoxLayout(this);
     column->setContentsMargins(14, 10, 14, 10);
-    m_text->setTextFormat(Qt::PlainText);
     auto* choose = new QPushButton(tr("Choose the folder of the web app…"), this);
     choose->setObjectName(QStringLiteral("choosePage"));
     choose->setAutoDefault(false);

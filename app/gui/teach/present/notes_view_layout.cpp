@@ -48,9 +48,7 @@ NotesView::NotesView(Presenter& presenter, QWidget* parent)
 {
     setObjectName(QStringLiteral("notes"));
     setWindowTitle(tr("HA Lab: notes"));
-    auto* column = new QVBoxLayout(this);
-    column->setContentsMargins(0, 0, 0, 0);
-    column->setSpacing(0);
+    auto* column = makeTightColumn(this);
     column->addWidget(makeHeader());
     m_columns = new QBoxLayout(QBoxLayout::LeftToRight);
     m_columns->setContentsMargins(16, 16, 16, 12);

@@ -36,7 +36,6 @@ ProjectorView::ProjectorView(LabController& controller, Presenter& presenter)
         page->hide();
     }
     m_story->setAttribute(Qt::WA_TransparentForMouseEvents); // a click on it advances the demo
-    m_story->setFrameShape(QFrame::NoFrame);
     m_story->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     m_story->setVerticalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     connectTopology();

@@ -47,7 +47,6 @@ SceneView::SceneView(QWidget* parent)
     m_timingMark->hide();
     m_topology->setProjectorMode(true);
     m_lanes->setAttribute(Qt::WA_TransparentForMouseEvents);
-    m_lanes->setFrameShape(QFrame::NoFrame);
     m_lanes->setVerticalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     for (auto* part : std::initializer_list<QWidget*>{m_topology, m_lanes}) {
         part->setMinimumSize(1, 1);

@@ -9,7 +9,6 @@
 #include "gui/kit/widgets/row_table.h"
 #include "gui/kit/widgets/text/display_text.h"
 #include "gui/kit/widgets/widget_factories.h"
-#include "gui/kit/widgets/wrap_label.h"
 #include "gui/teach/classroom/plan/plan_model.h"
 
 #include <QDialogButtonBox>
@@ -77,9 +76,8 @@ PlanDialog::PlanDialog(const CourseInfo& course, const DayPlan& plan, QWidget* p
     row->addWidget(makePlan(), 6);
     column->addLayout(row, 1);
     auto* footer = new QHBoxLayout;
-    m_summaryLabel = new WrapLabel(this);
+    m_summaryLabel = makePlainLabel({}, "muted", this);
     m_summaryLabel->setObjectName(QStringLiteral("planSum"));
-    m_summaryLabel->setProperty("role", "muted");
     auto* buttons = new QDialogButtonBox(QDialogButtonBox::Cancel, this);
     auto* save = buttons->addButton(tr("&Save the plan"), QDialogButtonBox::AcceptRole);
     save->setObjectName(QStringLiteral("savePlan"));

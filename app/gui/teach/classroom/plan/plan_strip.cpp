@@ -1,7 +1,7 @@
 #include "gui/teach/classroom/plan/plan_strip.h"
 
 #include "gui/kit/theme/theme.h"
-#include "gui/kit/widgets/wrap_label.h"
+#include "gui/kit/widgets/widget_factories.h"
 #include "gui/teach/classroom/class_host.h"
 #include "gui/teach/classroom/plan/now_and_next.h"
 
@@ -14,7 +14,7 @@ PlanStrip::PlanStrip(ClassHost& classHost, QWidget* parent)
     : QFrame(parent)
     , m_classHost(classHost)
     , m_currentLabel(new WrapLabel(this))
-    , m_nextLabel(new WrapLabel(this))
+    , m_nextLabel(makePlainLabel({}, "muted", this))
     , m_startNextButton(new QPushButton(this))
     , m_editPlanButton(new QPushButton(this))
 {
@@ -26,7 +26,6 @@ PlanStrip::PlanStrip(ClassHost& classHost, QWidget* parent)
     texts->setSpacing(1);
     m_currentLabel->setObjectName(QStringLiteral("planNow"));
     m_nextLabel->setObjectName(QStringLiteral("planThen"));
-    m_nextLabel->setProperty("role", "muted");
     texts->addWidget(m_currentLabel);
     texts->addWidget(m_nextLabel);
     m_startNextButton->setObjectName(QStringLiteral("planNext"));

@@ -5,7 +5,6 @@
 #include "gui/kit/widgets/controls/button_menu.h"
 #include "gui/kit/widgets/text/display_text.h"
 #include "gui/kit/widgets/widget_factories.h"
-#include "gui/kit/widgets/wrap_label.h"
 #include "gui/teach/classroom/seats/seat_view.h"
 
 #include <QButtonGroup>
@@ -27,8 +26,7 @@ constexpr int activityLinesShown = 8;
 
 QString clockTime(Time at)
 {
-    const auto ms = std::chrono::duration_cast<std::chrono::milliseconds>(at.time_since_epoch()).count();
-    return QDateTime::fromMSecsSinceEpoch(ms).toString(QStringLiteral("HH:mm"));
+    return QDateTime::fromMSecsSinceEpoch(unixMilliseconds(at)).toString(QStringLiteral("HH:mm"));
 }
 
 } // namespace
@@ -36,11 +34,11 @@ QString clockTime(Time at)
 SeatPanel::SeatPanel(const LessonCache& lessons, QWidget* parent)
     : QFrame(parent)
     , m_lessons(lessons)
-    , m_name(new WrapLabel(this))
-    , m_subtitle(new WrapLabel(this))
+    , m_name(makePlainLabel({}, "", this))
+    , m_subtitle(makePlainLabel({}, "muted", this))
     , m_freeze(new QPushButton(this))
     , m_details(new QFrame(this))
-    , m_activityLabel(new WrapLabel(m_details))
+    , m_activityLabel(makePlainLabel({}, "", m_details))
 {
     setObjectName(QStringLiteral("inspectorPanel"));
     auto* column = new QVBoxLayout(this);
@@ -51,9 +49,6 @@ SeatPanel::SeatPanel(const LessonCache& lessons, QWidget* parent)
     names->setSpacing(2);
     m_name->setFont(Theme::font(1.15, QFont::DemiBold));
     m_name->setObjectName(QStringLiteral("seatName"));
-    for (auto* label : {m_name, m_subtitle, m_activityLabel}) // never interpret student input as markup
-        label->setTextFormat(Qt::PlainText);
-    m_subtitle->setProperty("role", "muted");
     names->addWidget(m_name);
     names->addWidget(m_subtitle);
     m_freeze->setObjectName(QStringLiteral("freezeSeat"));

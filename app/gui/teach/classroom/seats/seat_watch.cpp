@@ -4,7 +4,7 @@
 #include "gui/kit/theme/theme.h"
 #include "gui/kit/widgets/text/display_text.h"
 #include "gui/kit/widgets/text/elided_label.h"
-#include "gui/kit/widgets/wrap_label.h"
+#include "gui/kit/widgets/widget_factories.h"
 #include "gui/teach/classroom/lab_preview.h"
 #include "gui/views/topology/node_table.h"
 #include "gui/views/topology/topology_view.h"
@@ -19,25 +19,21 @@ namespace halab::app {
 SeatWatch::SeatWatch(QWidget* parent)
     : QFrame(parent)
     , m_name(new ElidedLabel(this))
-    , m_state(new WrapLabel(this))
+    , m_state(makePlainLabel({}, "muted", this))
     , m_back(new QPushButton(tr("Back to the class"), this))
     , m_lab(new QStackedWidget(this))
     , m_topology(new TopologyView(m_lab))
     , m_table(new NodeTable(m_lab))
-    , m_narrationLabel(new WrapLabel(this))
-    , m_checks(new WrapLabel(this))
+    , m_narrationLabel(makePlainLabel({}, "", this))
+    , m_checks(makePlainLabel({}, "muted", this))
 {
     setObjectName(QStringLiteral("seatWatch"));
     m_name->setObjectName(QStringLiteral("watchedSeat"));
     m_name->setFont(Theme::font(1.15, QFont::DemiBold));
     m_state->setObjectName(QStringLiteral("watchState"));
-    m_state->setProperty("role", "muted");
     m_back->setObjectName(QStringLiteral("endWatch"));
     m_narrationLabel->setObjectName(QStringLiteral("watchedSentence"));
     m_checks->setObjectName(QStringLiteral("watchedChecks"));
-    m_checks->setProperty("role", "muted");
-    for (auto* label : {m_state, m_narrationLabel, m_checks})
-        label->setTextFormat(Qt::PlainText);
     auto* names = new QVBoxLayout;
     names->setSpacing(2);
     names->addWidget(m_name);
@@ -68,12 +64,10 @@ SeatWatch::SeatWatch(QWidget* parent)
     column->addWidget(frame, 1);
     setFocusProxy(m_back); // the topology view may be hidden
     connect(m_back, &QPushButton::clicked, this, &SeatWatch::closeRequested);
-    connect(m_topology, &TopologyView::nodeSelected, this, &SeatWatch::selectNode);
-    connect(m_topology, &TopologyView::clusterSelected, this, [this] { selectNode({}); });
+    connect(m_topology, &TopologyView::nodeSelected, m_topology, &TopologyView::setSelectedNode);
+    connect(m_topology, &TopologyView::clusterSelected, this, [this] { m_topology->setSelectedNode({}); });
     connect(m_table, &NodeTable::clusterSelected, this, &SeatWatch::closeRequested);
 }
-
-void SeatWatch::selectNode(const QString& node) { m_topology->setSelectedNode(node); }
 
 void SeatWatch::setTable(bool on) { m_lab->setCurrentIndex(on ? 1 : 0); }
 

@@ -35,7 +35,6 @@ Q_SIGNALS:
 private:
     QString statusText(const classroom::Roster& roster, const SeatView& seat) const;
     void showLab(const classroom::LabPreview& preview);
-    void selectNode(const QString& node);
 
     classroom::LabPreview m_shownPreview;
     ElidedLabel* m_name;

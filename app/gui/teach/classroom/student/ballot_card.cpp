@@ -3,7 +3,7 @@
 #include "classroom/audience.h"
 #include "gui/kit/theme/theme.h"
 #include "gui/kit/widgets/text/display_text.h"
-#include "gui/kit/widgets/wrap_label.h"
+#include "gui/kit/widgets/widget_factories.h"
 
 #include <QAccessible>
 #include <QEvent>
@@ -19,20 +19,16 @@ namespace halab::app {
 
 BallotCard::BallotCard(QWidget* parent)
     : QFrame(parent)
-    , m_question(new WrapLabel(this))
+    , m_question(makePlainLabel({}, "title", this))
     , m_numberRow(new QWidget(this))
     , m_number(new QLineEdit(m_numberRow))
-    , m_unit(new WrapLabel(m_numberRow))
-    , m_status(new WrapLabel(this))
+    , m_unit(makePlainLabel({}, "", m_numberRow))
+    , m_status(makePlainLabel({}, "muted", this))
 {
     setObjectName(QStringLiteral("ballot"));
     setProperty("card", "soft");
     m_question->setObjectName(QStringLiteral("ballotQuestion"));
-    m_question->setProperty("role", "title");
     m_status->setObjectName(QStringLiteral("ballotStatus"));
-    m_status->setProperty("role", "muted");
-    for (auto* label : {m_question, m_unit, m_status})
-        label->setTextFormat(Qt::PlainText);
     m_number->setObjectName(QStringLiteral("ballotNumber"));
     m_number->setAccessibleName(tr("Your vote"));
     auto* send = new QPushButton(tr("Vote"), m_numberRow);
@@ -72,9 +68,7 @@ void BallotCard::rebuildChoices()
     grid->setColumnStretch(1, 1);
     for (const auto& choice : m_ballot.choices) {
         const int index = int(m_choices.size());
-        auto* label = new WrapLabel(m_choiceArea);
-        label->setTextFormat(Qt::PlainText);
-        label->setText(sanitizeLine(choice));
+        auto* label = makePlainLabel(sanitizeLine(choice), "", m_choiceArea);
         auto* button = new QPushButton(sanitizeLabel(QChar(u'A' + index)), m_choiceArea);
         button->setObjectName(QStringLiteral("ballotChoice%1").arg(index));
         button->setAccessibleName(sanitizeLine(choice));

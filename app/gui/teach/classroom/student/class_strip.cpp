@@ -3,7 +3,7 @@
 #include "gui/kit/theme/theme.h"
 #include "gui/kit/widgets/text/display_text.h"
 #include "gui/kit/widgets/text/elided_label.h"
-#include "gui/kit/widgets/wrap_label.h"
+#include "gui/kit/widgets/widget_factories.h"
 #include "gui/teach/classroom/student/ballot_card.h"
 #include "gui/teach/classroom/student/student_session.h"
 
@@ -28,7 +28,7 @@ ClassStrip::ClassStrip(StudentSession& session, QWidget* parent)
     , m_session(session)
     , m_grid(new QGridLayout)
     , m_seatLabel(new ElidedLabel(this))
-    , m_notice(new WrapLabel(this))
+    , m_notice(makePlainLabel({}, "", this))
     , m_openTaskButton(new QPushButton(tr("Open the exercise"), this))
     , m_newSeatButton(new QPushButton(tr("Join with another name…"), this))
     , m_renameButton(new QPushButton(tr("Change name…"), this))
@@ -42,7 +42,6 @@ ClassStrip::ClassStrip(StudentSession& session, QWidget* parent)
     m_seatLabel->setObjectName(QStringLiteral("classState"));
     m_seatLabel->setProperty("role", "title");
     m_notice->setObjectName(QStringLiteral("classNotice"));
-    m_notice->setTextFormat(Qt::PlainText);
     m_openTaskButton->setObjectName(QStringLiteral("openTask"));
     m_newSeatButton->setObjectName(QStringLiteral("otherSeat"));
     m_leaveButton->setObjectName(QStringLiteral("leaveClass"));
@@ -75,9 +74,8 @@ QFrame* ClassStrip::makeMessageCard()
     auto* inside = new QHBoxLayout(m_messageCard);
     inside->setContentsMargins(14, 8, 8, 8);
     inside->setSpacing(12);
-    m_message = new WrapLabel(m_messageCard);
+    m_message = makePlainLabel({}, "", m_messageCard);
     m_message->setObjectName(QStringLiteral("classMessage"));
-    m_message->setTextFormat(Qt::PlainText);
     auto* dismiss = new QPushButton(tr("Dismiss"), m_messageCard);
     dismiss->setObjectName(QStringLiteral("classMessageRead"));
     inside->addWidget(m_message, 1);

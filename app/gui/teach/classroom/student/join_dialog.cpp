@@ -6,7 +6,6 @@
 #include "gui/kit/widgets/text/display_text.h"
 #include "gui/kit/widgets/text/missing_glyphs.h"
 #include "gui/kit/widgets/widget_factories.h"
-#include "gui/kit/widgets/wrap_label.h"
 
 #include <QDialogButtonBox>
 #include <QFormLayout>
@@ -20,7 +19,7 @@ JoinDialog::JoinDialog(const QString& address, const QString& name, QWidget* par
     : QDialog(parent)
     , m_addressEdit(new QLineEdit(address, this))
     , m_name(new QLineEdit(name, this))
-    , m_errorLabel(new WrapLabel(this))
+    , m_errorLabel(makePlainLabel({}, "error", this))
 {
     constexpr int margin = 22, widthInChars = 34;
     setObjectName(QStringLiteral("joinClass"));
@@ -29,9 +28,8 @@ JoinDialog::JoinDialog(const QString& address, const QString& name, QWidget* par
     auto* column = new QVBoxLayout(this);
     column->setContentsMargins(margin, 18, margin, 16);
     column->setSpacing(12);
-    auto* title = new WrapLabel(this);
+    auto* title = makePlainLabel(tr("Join a class"), "", this);
     title->setFont(Theme::font(1.2, QFont::DemiBold));
-    title->setText(tr("Join a class"));
     m_addressEdit->setObjectName(QStringLiteral("classPlace"));
     m_addressEdit->setPlaceholderText(tr("code or address from your teacher"));
     m_name->setObjectName(QStringLiteral("classNameOfMine"));
@@ -45,7 +43,6 @@ JoinDialog::JoinDialog(const QString& address, const QString& name, QWidget* par
         tr("Your teacher sees this name, your step, your points and your answers, and can watch your lab. "
            "Nothing else on this machine is shared."),
         "muted", this);
-    m_errorLabel->setProperty("role", "error");
     m_errorLabel->setObjectName(QStringLiteral("joinFault"));
     m_errorLabel->hide();
     auto* buttons = new QDialogButtonBox(QDialogButtonBox::Cancel, this);
