@@ -28,8 +28,7 @@ Announcer::Announcer(QWidget* parent)
           QSettings().value(QLatin1String(verbositySettingsKey), int(AnnouncementVerbosity::MainEvents)).toInt(),
           int(AnnouncementVerbosity::Steps), int(AnnouncementVerbosity::Everything))))
 {
-    static const bool isInstalled = (QAccessible::installFactory(createAnnouncerInterface), true);
-    Q_UNUSED(isInstalled);
+    QAccessible::installFactory(createAnnouncerInterface);
     setObjectName(QStringLiteral("announcer"));
     setFocusPolicy(Qt::NoFocus);
     setAttribute(Qt::WA_TransparentForMouseEvents);

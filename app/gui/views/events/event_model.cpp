@@ -41,11 +41,6 @@ bool isProbe(const Event& event)
 
 } // namespace
 
-EventModel::EventModel(QObject* parent)
-    : QAbstractTableModel(parent)
-{
-}
-
 void EventModel::add(const lab::EventBatch& events)
 {
     std::vector<const Event*> wanted;

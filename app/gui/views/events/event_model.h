@@ -19,7 +19,7 @@ public:
     static constexpr std::size_t eventsMax = 20'000;
     static constexpr std::size_t bytesMax = 32 * 1024 * 1024;
 
-    explicit EventModel(QObject* parent = nullptr);
+    using QAbstractTableModel::QAbstractTableModel;
 
     void setStart(halab::Time start) { m_start = start; }
     /// Of the past, as long as it is looked at: what came later is muted. Views have to be painted again.

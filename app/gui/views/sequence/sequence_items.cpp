@@ -102,19 +102,7 @@ const std::map<std::string_view, SequenceItems::Handler>& SequenceItems::handler
     return table;
 }
 
-void SequenceItems::clear()
-{
-    m_model = {};
-    m_items.clear();
-    m_droppedCount = 0;
-    m_openItems.clear();
-    m_indexByEvent.clear();
-    m_causeByEvent.clear();
-    m_lastArrival.clear();
-    m_gossipInFlight.clear();
-    m_reportedLosses.clear();
-    m_cutDirections.clear();
-}
+void SequenceItems::clear() { *this = SequenceItems(std::move(m_filter)); }
 
 void SequenceItems::add(const Event& event)
 {

@@ -3,6 +3,7 @@
 #include "gui/kit/theme/shapes.h"
 #include "gui/kit/theme/theme.h"
 #include "gui/kit/widgets/controls/combo_box.h"
+#include "gui/kit/widgets/widget_factories.h"
 #include "gui/views/events/event_filter.h"
 #include "gui/views/events/event_model.h"
 #include "gui/views/events/events_panel.h"
@@ -54,11 +55,7 @@ void SequencePage::createToolBar(EventsPanel& events)
         m_view->rebuild();
     });
     const auto zoomButton = [&](const char* name, const QString& text, double factor) {
-        auto* button = new QToolButton(m_toolBar);
-        button->setObjectName(QString::fromLatin1(name));
-        button->setAccessibleName(text);
-        button->setToolTip(text);
-        button->setFocusPolicy(Qt::StrongFocus);
+        auto* button = makeIconButton(m_toolBar, name, text, {});
         connect(button, &QToolButton::clicked, this, [this, factor] { m_view->zoom(factor); });
         return button;
     };

@@ -5,6 +5,7 @@
 #include "common/node_state/trial_picture.h"
 #include "gui/kit/theme/theme.h"
 #include "gui/kit/widgets/text/elided_label.h"
+#include "gui/kit/widgets/widget_factories.h"
 
 #include <QHBoxLayout>
 #include <QLabel>
@@ -12,7 +13,6 @@
 #include <QScrollBar>
 
 #include <algorithm>
-#include <array>
 #include <utility>
 
 namespace halab::app {
@@ -51,9 +51,7 @@ StepStoryPanel::StepStoryPanel(QWidget* parent)
     header->setSpacing(12);
     header->addWidget(m_note, 1);
     header->addWidget(m_clock);
-    auto* column = new QVBoxLayout(this);
-    column->setContentsMargins(0, 0, 0, 0);
-    column->setSpacing(0);
+    auto* column = makeTightColumn(this);
     column->addWidget(m_tools);
     column->addWidget(m_view, 1);
     m_note->setProperty("role", "muted");

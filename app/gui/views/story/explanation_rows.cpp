@@ -1,5 +1,6 @@
 #include "gui/views/story/explanation_rows.h"
 
+#include "base/append_unique.h"
 #include "common/lab_time.h"
 #include "explain/formatting.h"
 #include "gui/kit/widgets/text/display_text.h"
@@ -94,21 +95,17 @@ LaneItem makeNotificationMark(const explain::StoryNotification& message, std::si
 /// follow, sorted by their position in the cluster.
 std::vector<std::string> membersByPosition(const explain::NotificationStory& story, std::vector<std::string> members)
 {
-    const auto add = [&](const std::string& name) {
-        if (std::ranges::count(members, name) == 0)
-            members.push_back(name);
-    };
     std::set<std::string> servers; // in a lab, `members` lists all Alertmanagers
     for (const auto& moment : story.timeline) {
         if (moment.source.traceEventId != 0 && std::ranges::count(members, moment.member) == 0)
             servers.insert(moment.member);
-        add(moment.member);
+        appendUnique(members, moment.member);
         if (moment.writtenAt)
-            add(moment.writer);
+            appendUnique(members, moment.writer);
     }
     for (const auto& message : story.notifications)
         if (!message.isFromSnapshotOnly)
-            add(message.member);
+            appendUnique(members, message.member);
     std::ranges::stable_sort(members, {}, [&](const std::string& name) {
         const auto position = story.positions.find(name);
         return std::tuple(!servers.contains(name), name.empty(),

@@ -7,7 +7,6 @@
 #include "gui/kit/widgets/spinner.h"
 #include "gui/kit/widgets/text/elided_label.h"
 #include "gui/kit/widgets/widget_factories.h"
-#include "gui/kit/widgets/wrap_label.h"
 #include "gui/views/story/moment_table.h"
 #include "gui/views/story/story_lanes.h"
 #include "gui/views/story/story_page.h"
@@ -72,9 +71,7 @@ StoryPage::StoryPage(QWidget* parent)
     : QWidget(parent)
 {
     setObjectName(QStringLiteral("storyPage"));
-    auto* column = new QVBoxLayout(this);
-    column->setContentsMargins(0, 0, 0, 0);
-    column->setSpacing(0);
+    auto* column = makeTightColumn(this);
     column->addWidget(makeTopBar());
     m_secondBar = new QFrame(this);
     m_secondBar->setObjectName(QStringLiteral("topBar"));
@@ -195,8 +192,7 @@ QFrame* StoryPage::makeAnswerCard(QWidget* parent)
     m_answer = new WrapLabel(card);
     m_answer->setObjectName(QStringLiteral("storyAnswer"));
     m_answer->setFont(Theme::font(1.35, QFont::DemiBold));
-    m_reasonLabel = new WrapLabel(card);
-    m_reasonLabel->setProperty("role", "muted");
+    m_reasonLabel = makePlainLabel({}, "muted", card);
     m_reasonLabel->setFont(Theme::font(1.05));
     for (auto* label : {m_answer, m_reasonLabel})
         label->setTextInteractionFlags(Qt::TextSelectableByMouse);
@@ -266,9 +262,8 @@ QFrame* StoryPage::makeTableCard(QWidget* parent)
     column->addLayout(header);
     m_momentTable = new MomentTable(card);
     column->addWidget(m_momentTable, 1);
-    m_logLineLabel = new WrapLabel(card);
+    m_logLineLabel = makePlainLabel({}, "code", card);
     m_logLineLabel->setObjectName(QStringLiteral("storyLine"));
-    m_logLineLabel->setProperty("role", "code");
     m_logLineLabel->setFont(Theme::mono(0.85));
     m_logLineLabel->setTextInteractionFlags(Qt::TextSelectableByMouse);
     column->addWidget(m_logLineLabel);

@@ -61,8 +61,7 @@ TimeBar::TimeBar(Playhead& playhead, QWidget* parent)
     , m_playhead(playhead)
     , m_announceTimer(new QTimer(this))
 {
-    static const bool isInstalled = (QAccessible::installFactory(createTimeBarInterface), true);
-    Q_UNUSED(isInstalled);
+    QAccessible::installFactory(createTimeBarInterface);
     setObjectName(QStringLiteral("timeBar"));
     setFocusPolicy(Qt::StrongFocus);
     TouchGestures::disableDragScrolling(*this);
@@ -206,10 +205,6 @@ void TimeBar::keyPressEvent(QKeyEvent* event)
         QWidget::keyPressEvent(event);
     }
 }
-
-void TimeBar::focusInEvent(QFocusEvent*) { update(); }
-
-void TimeBar::focusOutEvent(QFocusEvent*) { update(); }
 
 bool TimeBar::event(QEvent* event)
 {

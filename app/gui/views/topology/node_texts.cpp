@@ -135,20 +135,20 @@ FittedText fittedPill(const CardTexts& texts, const QFont& font, qreal width)
     return fitted.text == texts.pill || texts.shortPill.isEmpty() ? fitted : fittedText(texts.shortPill, font, width);
 }
 
-FittedText fittedLines(const QString& fullText, const QFont& font, qreal width, int linesMax)
+FittedText fittedClauses(const QString& fullText, const QFont& font, qreal width)
 {
     if (!fullText.contains(u'\n') && cachedTextWidth(font, fullText) <= width)
         return {.text = fullText, .font = font};
     const QFontMetricsF metrics(font);
-    const auto linesOf = [&](const QString& text) {
+    const auto fitsOnOneLine = [&](const QString& text) {
         const auto bounds = metrics.boundingRect({0, 0, width, 1e6}, Qt::TextWordWrap, text);
-        return bounds.width() > width + 1 ? linesMax + 1 : std::max(1, qRound(bounds.height() / metrics.height()));
+        return bounds.width() <= width + 1 && qRound(bounds.height() / metrics.height()) <= 1;
     };
     auto text = fullText;
-    while (linesOf(text) > linesMax && lastClauseSeparator(text) > 0)
+    while (!fitsOnOneLine(text) && lastClauseSeparator(text) > 0)
         text.truncate(lastClauseSeparator(text));
-    if (const int lines = linesOf(text); lines <= linesMax)
-        return {.text = text, .font = font, .lines = lines};
+    if (fitsOnOneLine(text))
+        return {.text = text, .font = font};
     return fittedText(text, font, width);
 }
 

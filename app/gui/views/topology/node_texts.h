@@ -29,7 +29,6 @@ QString cardTagsText(const lab::NodeView& node);
 struct FittedText {
     QString text;
     QFont font;
-    int lines = 1;
 };
 /// Fits `fullText` on one line: shrinks the font slightly, then drops trailing clauses, and finally elides.
 FittedText fittedText(const QString& fullText, const QFont& font, qreal width);
@@ -37,9 +36,8 @@ FittedText fittedText(const QString& fullText, const QFont& font, qreal width);
 FittedText fittedRole(const lab::NodeView& node, const QFont& font, qreal width);
 /// Fits the text of a card's status badge into `width`. Uses the short form if the full text would be truncated.
 FittedText fittedPill(const CardTexts& texts, const QFont& font, qreal width);
-/// Fits `fullText` into `width` by wrapping it onto at most `linesMax` lines. If it is too long, drops trailing
-/// clauses. As a last resort, shrinks the font and elides the text on a single line.
-FittedText fittedLines(const QString& fullText, const QFont& font, qreal width, int linesMax);
+/// Like fittedText(), but drops trailing clauses before it shrinks the font.
+FittedText fittedClauses(const QString& fullText, const QFont& font, qreal width);
 /// Fits a node name by shrinking the font and then eliding the middle, because names differ at their end.
 FittedText fittedName(const QString& name, const QFont& font, qreal width);
 

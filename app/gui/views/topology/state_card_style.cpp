@@ -133,7 +133,7 @@ qreal stateCardHeight(
 
 /// Gives part of the `spare` width to the cards and leaves the rest for the links.
 void distributeSpareWidth(
-    const lab::picture::DiagramPlan& plan, const TopologyState& state, qreal spare, StateCardStyle& out)
+    const lab::picture::DiagramPlan& plan, const TopologyState& state, qreal spare, TopologyStyle& out)
 {
     const qreal cardFraction = out.cards.hasFooters ? 0.9 : 0.55; // a footer needs room for its buttons
     std::array<qreal, lab::columnCount> needed{}, widest{};
@@ -160,14 +160,14 @@ void distributeSpareWidth(
     widenCards(out.cards, plan.nodes, narrowest);
 }
 
-std::optional<StateCardStyle> tryStateCardStyle(const lab::picture::DiagramPlan& plan, const TopologyState& state,
+std::optional<TopologyStyle> tryStateCardStyle(const lab::picture::DiagramPlan& plan, const TopologyState& state,
     const QSizeF& available, StateStyleCandidate candidate, int tokenSlots, CardUse use)
 {
     auto style = smallestCardStyle(plan, candidate.kind, candidate.fontScale, use);
     style.columnGap = candidate.gap;
     style.tokenSlots = tokenSlots;
     style.rowGap = rowGapEm * style.em();
-    StateCardStyle out{.cards = style, .measures = measureTopology(plan, style, available)};
+    TopologyStyle out{.cards = style, .measures = measureTopology(plan, style, available), .showsState = true};
     out.measures.alertmanagerGap = std::max(out.measures.alertmanagerGap, gossipGapEm * style.em());
     const CardWidthCalculator widths(plan, state, style);
     const auto plainCards = out.measures.cards;
@@ -228,7 +228,7 @@ qreal StateCardMetrics::heightOf(const NodeCardState& state) const
     return height;
 }
 
-std::optional<StateCardStyle> chooseStateCardStyle(
+std::optional<TopologyStyle> chooseStateCardStyle(
     const lab::picture::DiagramPlan& plan, const TopologyState& state, const QSizeF& available, CardUse use)
 {
     const auto hasState = [&](const lab::NodeView& node) {

@@ -4,7 +4,7 @@
 // view falls back to plain cards with a one-line summary.
 
 #include "common/node_state/topology_state.h"
-#include "gui/views/topology/node_card_style.h"
+#include "gui/views/topology/topology_style.h"
 
 #include <QSizeF>
 
@@ -31,17 +31,9 @@ struct StateCardMetrics {
     qreal phoneBorderWidth = 0, phoneHeaderHeight = 0;
 };
 
-/// The style and sizes of cards that display their node's full state.
-struct StateCardStyle {
-    /// The base style of the node cards. Here, `cards.cardSize` is the size of a card's header only.
-    NodeCardStyle cards;
-    /// The sizes used to lay out the diagram, including the full size of each node's card.
-    lab::picture::DiagramMetrics measures;
-};
-
-/// Returns the largest style that fits into `available`. Returns std::nullopt if no style fits, if no node has state to
-/// show, or if the diagram bundles links.
-std::optional<StateCardStyle> chooseStateCardStyle(
+/// Returns the largest style with full node state that fits into `available`. Returns std::nullopt if no style fits, if
+/// no node has state to show, or if the diagram bundles links.
+std::optional<TopologyStyle> chooseStateCardStyle(
     const lab::picture::DiagramPlan& plan, const TopologyState& state, const QSizeF& available, CardUse use);
 
 } // namespace halab::app

@@ -123,7 +123,7 @@ StatePainter::StatePainter(QPainter& painter, const NodeCardStyle& style, const 
 void StatePainter::drawTextLine(
     const QRectF& box, const QString& text, const QFont& font, const QColor& color, Qt::Alignment align)
 {
-    const auto fitted = fittedLines(text, font, box.width(), 1);
+    const auto fitted = fittedClauses(text, font, box.width());
     m_painter.setFont(fitted.font);
     m_painter.setPen(color);
     drawCachedText(m_painter, {box.topLeft(), QSizeF(box.width(), QFontMetricsF(font).height())}, align, fitted.text);

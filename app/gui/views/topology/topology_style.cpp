@@ -14,7 +14,7 @@ TopologyStyle chooseTopologyStyle(
         return {.cards = cards, .measures = measureAudienceTopology(plan, state, cards)};
     }
     if (auto style = chooseStateCardStyle(plan, state, available, use))
-        return {.cards = style->cards, .measures = std::move(style->measures), .showsState = true};
+        return std::move(*style);
     const auto plain = chooseCardStyle(plan, available, use);
     // Show a one-line state summary if the taller cards still fit.
     if (plain.kind != NodeCardStyle::Kind::Icon && !state.cards.empty()) {

@@ -9,7 +9,7 @@
 namespace halab::app {
 
 struct TopologyStyle {
-    NodeCardStyle cards;
+    NodeCardStyle cards; ///< With `showsState`, `cards.cardSize` is the size of a card's header only.
     lab::picture::DiagramMetrics measures;
     /// `showsState` is true if each card shows its node's full state. `showsBands` is true if each card shows only a
     /// one-line summary (a band). Both may be false.
