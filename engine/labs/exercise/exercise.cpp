@@ -54,11 +54,7 @@ Site Site::completedBy(const std::vector<NodeSpec>& nodes) const
     return out;
 }
 
-bool Exercise::hidesBySeed() const
-{
-    const auto dependsOnSeed = [](const Variable& variable) { return variable.bySeed; };
-    return !setup.empty() && std::any_of(variables.begin(), variables.end(), dependsOnSeed);
-}
+bool Exercise::hidesBySeed() const { return !setup.empty() && std::ranges::any_of(variables, &Variable::bySeed); }
 
 bool Exercise::showsInAnyStep(bool TopologyDisplayOptions::*part) const
 {
@@ -67,8 +63,7 @@ bool Exercise::showsInAnyStep(bool TopologyDisplayOptions::*part) const
 
 const NodeSpec* Exercise::node(const std::string& name) const
 {
-    const auto found =
-        std::find_if(nodes.begin(), nodes.end(), [&](const NodeSpec& node) { return node.name == name; });
+    const auto found = std::ranges::find(nodes, name, &NodeSpec::name);
     return found == nodes.end() ? nullptr : &*found;
 }
 
@@ -103,16 +98,12 @@ const Question* Exercise::question(const std::string& id) const
 
 std::string Exercise::variable(const std::string& name, std::uint64_t seed) const
 {
-    const auto findVariable = [this](const std::string& wanted) {
-        return std::find_if(
-            variables.begin(), variables.end(), [&](const Variable& candidate) { return candidate.name == wanted; });
-    };
-    const auto variable = findVariable(name);
+    const auto variable = std::ranges::find(variables, name, &Variable::name);
     if (variable == variables.end() || variable->pool.empty())
         return {};
     auto leader = variable;
     while (!leader->like.empty()) // always refers to an earlier variable, so the loop ends
-        leader = findVariable(leader->like);
+        leader = std::ranges::find(variables, leader->like, &Variable::name);
     const auto index = leader->bySeed ? fnv1a(leader->name + std::to_string(seed)) % leader->pool.size() : 0;
     return variable->pool[index];
 }

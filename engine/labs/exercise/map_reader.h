@@ -25,7 +25,6 @@ struct Reading {
     yaml::Complaints complaints;
     std::vector<std::string> timings;
     std::string timing;
-    std::map<std::string, std::string> values;
     std::set<std::string> textNames; ///< that a {{text}} may use
     /// A placeholder that names an action, and its text. It can be validated only once all steps are read.
     struct ActionText {
@@ -63,6 +62,15 @@ public:
     bool stringMap(std::string_view key, std::map<std::string, std::string>& out);
     /// A text for people: at most 90 words, {{names}} known.
     bool text(std::string_view key, std::string& out);
+
+    // Like string(), strings() and text(), but an absent key is a mistake.
+    bool requiredString(std::string_view key, std::string& out) { return required(key) && string(key, out); }
+    bool requiredStrings(std::string_view key, std::vector<std::string>& out)
+    {
+        return required(key) && strings(key, out);
+    }
+    bool requiredText(std::string_view key, std::string& out) { return required(key) && text(key, out); }
+
     /// Reads the name of an event kind, and adds it to Reading::eventKinds.
     void eventKind(std::string_view key, std::string& out);
 

@@ -121,8 +121,7 @@ Result<TranslationPtr> loadTranslation(const Disk& disk, const std::string& file
     out->language = language;
     MapReader fields(*root, "the translation", context);
     std::string declaredLanguage = language, madeBy;
-    fields.required("language");
-    if (fields.string("language", declaredLanguage) && declaredLanguage != language)
+    if (fields.requiredString("language", declaredLanguage) && declaredLanguage != language)
         context.complain(*fields.optional("language"),
             "“language” is “" + declaredLanguage + "”, but the file name says “" + language + "”");
     fields.required("made_by");

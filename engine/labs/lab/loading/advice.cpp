@@ -27,8 +27,6 @@ constexpr Duration resendDelayMinWithPause = std::chrono::seconds{5};
 /// Shortest safe timeout for one of a lab's `ready` checks, if the check cannot pass until Prometheus has scraped.
 constexpr Duration readyTimeoutMin = std::chrono::seconds{10};
 
-std::string goDurationText(Duration d) { return formatGoDuration(d); }
-
 /// The settings of an exercise that determine its timing. Upstream defaults apply if no node sets them.
 struct TimingSettings {
     /// The minimum wait before a Prometheus resends an alert. If the servers differ, this is the shortest value.
@@ -99,8 +97,8 @@ void checkShortGroupInterval(const AdviceContext& context)
     const auto last = context.longestPeerWait();
     if (context.settings.alertmanagerCount > 1 && context.intervals.groupInterval <= last)
         context.report("short-group-interval", context.timingNode(),
-            "group_interval is " + goDurationText(context.intervals.groupInterval) + ", but the last of " +
-                std::to_string(context.settings.alertmanagerCount) + " Alertmanagers waits " + goDurationText(last) +
+            "group_interval is " + formatGoDuration(context.intervals.groupInterval) + ", but the last of " +
+                std::to_string(context.settings.alertmanagerCount) + " Alertmanagers waits " + formatGoDuration(last) +
                 " for its turn. If an alert is resolved in this time, the receiver gets “firing” again");
 }
 
@@ -116,8 +114,8 @@ void checkRepeatDuringPeerWait(const AdviceContext& context)
     const auto tick = interval * (repeat / interval);
     if (tick + context.longestPeerWait() > repeat)
         context.report("reminder-by-turns", context.timingNode(),
-            "a reminder is due after " + goDurationText(repeat) + ", between the flush at " + goDurationText(tick) +
-                " and the turn of the last Alertmanager " + goDurationText(context.longestPeerWait()) +
+            "a reminder is due after " + formatGoDuration(repeat) + ", between the flush at " + formatGoDuration(tick) +
+                " and the turn of the last Alertmanager " + formatGoDuration(context.longestPeerWait()) +
                 " later. Releases differ in which Alertmanager sends it, and how often");
 }
 
@@ -149,9 +147,9 @@ void checkSinglePrometheusRestart(const AdviceContext& context)
     const auto timeToRefire = std::max(context.intervals.holdDuration + context.intervals.evaluation, firstScrapeDelay);
     if (context.settings.prometheusCount == 1 && restart && timeToRefire >= 2 * context.settings.resendDelay)
         context.report("lone-restart", context.stepNode(*restart),
-            "after a restart, the only Prometheus needs at least " + goDurationText(timeToRefire) +
+            "after a restart, the only Prometheus needs at least " + formatGoDuration(timeToRefire) +
                 " until its alert fires again. The Alertmanagers resolve an alert that is not repeated for " +
-                goDurationText(4 * context.settings.resendDelay) + ", so they may send a false “resolved”");
+                formatGoDuration(4 * context.settings.resendDelay) + ", so they may send a false “resolved”");
 }
 
 void checkResendDelayWithPause(const AdviceContext& context)
@@ -159,7 +157,7 @@ void checkResendDelayWithPause(const AdviceContext& context)
     const auto pauseStep = findStepWithCommand(context.exercise, kind::nodePaused, false);
     if (pauseStep && context.settings.resendDelay < resendDelayMinWithPause)
         context.report("sleep-needs-resend", context.stepNode(*pauseStep),
-            "a node is paused here, and alerts are repeated every " + goDurationText(context.settings.resendDelay) +
+            "a node is paused here, and alerts are repeated every " + formatGoDuration(context.settings.resendDelay) +
                 ". A Prometheus that waits for the paused node repeats its alerts too late, and the other " +
                 "Alertmanagers send a false “resolved”. Use a resend delay of 5s or more");
 }
@@ -228,8 +226,8 @@ void checkNarrowWindows(const AdviceContext& context)
             const bool hasWindow = time.kind == Temporal::Kind::Eventually || time.kind == Temporal::Kind::Count;
             if (span && hasWindow && time.to + time.tolerance < span->to)
                 context.report("narrow-window", context.stepNode(i),
-                    "the check “" + check.id + "” waits for " + goDurationText(time.to + time.tolerance) +
-                        ", but its event can take " + goDurationText(span->to));
+                    "the check “" + check.id + "” waits for " + formatGoDuration(time.to + time.tolerance) +
+                        ", but its event can take " + formatGoDuration(span->to));
         }
     }
 }

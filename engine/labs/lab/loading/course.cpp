@@ -65,8 +65,7 @@ ChapterPlan readChapter(const yaml::Node& node, std::set<std::string>& seenFolde
 {
     ChapterPlan chapter;
     MapReader fields(node, "a chapter", reading);
-    fields.required("title");
-    fields.text("title", chapter.title);
+    fields.requiredText("title", chapter.title);
     fields.text("needs", chapter.prerequisites);
     for (const auto& item : readRequiredList(fields, "exercises", exercisesMax, reading))
         chapter.exercises.push_back(readFolderName(item, "an exercise of a chapter", seenFolders, reading));
@@ -80,10 +79,8 @@ CourseTrack readTrack(const yaml::Node& node, const std::set<std::string>& inCha
 {
     CourseTrack track;
     MapReader fields(node, "a way", reading);
-    fields.required("id");
-    fields.string("id", track.id);
-    fields.required("title");
-    fields.text("title", track.title);
+    fields.requiredString("id", track.id);
+    fields.requiredText("title", track.title);
     fields.text("about", track.description);
     fields.text("ending", track.ending);
     fields.boolean("main", track.isMainPath);
@@ -190,8 +187,7 @@ Result<CoursePlan> loadCoursePlan(const Disk& disk, const std::string& labsFolde
     const auto text = LabFiles::readRegularFile(disk, file);
     HALAB_TRY(text);
     const auto root = yaml::load(*text, file);
-    if (!root)
-        return std::unexpected(root.error());
+    HALAB_TRY(root);
     Reading reading(file);
     MapReader fields(*root, "the course", reading);
     int version = 1;
@@ -247,8 +243,7 @@ Course loadCourse(const Disk& disk, const std::string& labsFolder)
         CourseChapter chapter{
             .title = translate(planned.title), .prerequisites = translate(planned.prerequisites), .exercises = {}};
         for (const auto& name : planned.exercises) {
-            const auto found = std::find_if(exercises.begin(), exercises.end(),
-                [&](const ExerciseSummary& exercise) { return folderName(exercise) == name; });
+            const auto found = std::ranges::find(exercises, name, folderName);
             if (found == exercises.end()) {
                 course.missingExercises.push_back(name);
                 continue;
@@ -261,8 +256,7 @@ Course loadCourse(const Disk& disk, const std::string& labsFolder)
             course.chapters.push_back(std::move(chapter));
     }
     if (!exercises.empty()) {
-        std::stable_sort(exercises.begin(), exercises.end(),
-            [](const ExerciseSummary& a, const ExerciseSummary& b) { return a.title < b.title; });
+        std::ranges::stable_sort(exercises, {}, &ExerciseSummary::title);
         course.chapters.push_back({.title = {}, .prerequisites = {}, .exercises = std::move(exercises)});
     }
     course.entries = makeCourseEntries(course.chapters, plan, translation.get());

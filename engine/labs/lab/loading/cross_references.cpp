@@ -12,8 +12,7 @@
 #include "lab/loading/trial_clones.h"
 
 #include <algorithm>
-#include <array>
-#include <functional>
+#include <span>
 
 namespace halab::lab::loading {
 
@@ -39,7 +38,7 @@ void reference(const std::string& name, const yaml::Node& where, const Exercise&
 
 void predicate(const PredicatePtr& predicate, const yaml::Node& where, const Exercise& exercise, Reading& reading)
 {
-    if (!predicate) // a parse error was already reported
+    if (!predicate) // absent, or a parse error was already reported
         return;
     for (const auto& name : predicate->referencedNodes())
         if (!name.empty())
@@ -159,11 +158,8 @@ void truth(const Check& check, std::size_t step, const yaml::Node& where, const 
     const auto* answer = where.find("answer");
     const auto& place = answer && answer->find("truth") ? *answer->find("truth") : where;
     for (const auto& id : truth.checks) {
-        const auto later = std::find_if(
-            exercise.steps.begin() + static_cast<std::ptrdiff_t>(step) + 1, exercise.steps.end(), [&](const Step& s) {
-                return std::any_of(s.checks.begin(), s.checks.end(), [&](const Check& c) { return c.id == id; });
-            });
-        if (later == exercise.steps.end()) {
+        const auto hasCheck = [&](const Step& later) { return std::ranges::contains(later.checks, id, &Check::id); };
+        if (std::ranges::none_of(std::span(exercise.steps).subspan(step + 1), hasCheck)) {
             reading.complain(place, "“truth” needs the check “" + id + "” in a later step");
             continue;
         }
@@ -196,22 +192,6 @@ void charts(const std::vector<StepChart>& list, const yaml::Node& where, const E
         if (node == nullptr || !kindOf(node->kind).answersQueries)
             reading.complain(where.find("charts")->items[i],
                 "a chart must be “at” a Prometheus or a store, and “" + list[i].node + "” is neither");
-    }
-}
-
-/// Validates the `setup` actions. Rejects `answer`, `ui.open`, `run_until` and `play`, because the setup runs before
-/// any step is shown or has its checks evaluated.
-void setup(const std::vector<Action>& actions, const yaml::Node& list, const Exercise& exercise, Reading& reading)
-{
-    using K = Action::Kind;
-    for (const auto& one : actions) {
-        if (one.kind == K::RunUntil || one.kind == K::Answer || one.kind == K::UiOpen)
-            reading.complain(
-                list, "“setup” runs before the first step, so it cannot contain “answer”, “ui.open” or “run_until”");
-        else if (one.kind == K::Play)
-            reading.complain(list, "“setup” runs before the first step, so it cannot contain “play”");
-        else
-            action(one, list, exercise, reading);
     }
 }
 
@@ -253,7 +233,7 @@ void challenge(const Challenge& rules, const yaml::Node& where, const Exercise& 
 void presses(const Step& step, const yaml::Node& where, Reading& reading)
 {
     const auto isIn = [](const std::vector<Action>& actions) {
-        return std::ranges::find(actions, Action::Kind::Play, &Action::kind) != actions.end();
+        return std::ranges::contains(actions, Action::Kind::Play, &Action::kind);
     };
     if (isIn(step.play) || (isIn(step.solve) && step.play.empty()))
         reading.complain(where, "the action “play” belongs into the “solve” of a step that has a button");
@@ -286,8 +266,7 @@ void namesInSteps(const yaml::Node& list, const Exercise& exercise, Reading& rea
             const auto& place = where.find("pauses")->items[k];
             if (!step.pauses[k].on.node.empty())
                 reference(step.pauses[k].on.node, place, exercise, reading);
-            if (step.pauses[k].when)
-                predicate(step.pauses[k].when, place, exercise, reading);
+            predicate(step.pauses[k].when, place, exercise, reading);
         }
         for (const auto& check : step.checks) {
             const auto& place = byId(*where.find("checks"), check.id);
@@ -298,10 +277,8 @@ void namesInSteps(const yaml::Node& list, const Exercise& exercise, Reading& rea
             if (const auto* drill = check.predicate ? check.predicate->requiredDrill() : nullptr)
                 validateScriptedTrials(*drill, place, exercise, reading);
             predicate(check.predicate, place, exercise, reading);
-            for (const auto& entry : check.feedback) {
-                if (entry.when)
-                    predicate(entry.when, place, exercise, reading);
-            }
+            for (const auto& entry : check.feedback)
+                predicate(entry.when, place, exercise, reading);
         }
         for (const auto* actions : {&step.solve, &step.play, &step.preparation}) {
             for (const auto& one : *actions)
@@ -384,10 +361,21 @@ void ports(const yaml::Node& nodes, const Exercise& exercise, Reading& reading)
 
 } // namespace cross_references_detail
 
+/// Rejects `answer`, `ui.open`, `run_until` and `play`, because the setup runs before any step is shown or has its
+/// checks evaluated.
 void checkSetupActions(
     const std::vector<Action>& actions, const yaml::Node& list, const Exercise& exercise, Reading& reading)
 {
-    cross_references_detail::setup(actions, list, exercise, reading);
+    using K = Action::Kind;
+    for (const auto& one : actions) {
+        if (one.kind == K::RunUntil || one.kind == K::Answer || one.kind == K::UiOpen)
+            reading.complain(
+                list, "“setup” runs before the first step, so it cannot contain “answer”, “ui.open” or “run_until”");
+        else if (one.kind == K::Play)
+            reading.complain(list, "“setup” runs before the first step, so it cannot contain “play”");
+        else
+            cross_references_detail::action(one, list, exercise, reading);
+    }
 }
 
 void checkReferences(const yaml::Node& root, const Exercise& exercise, Reading& reading)

@@ -1,6 +1,7 @@
 #include "lab/loading/incident_catalog.h"
 
 #include "base/text.h"
+#include "base/yaml_access.h"
 #include "exercise/translation.h"
 
 #include <algorithm>
@@ -115,9 +116,8 @@ Result<IncidentCatalog> loadIncidentCatalog(const Disk& disk, const std::string&
     const auto translation = loadTranslation(disk, file, language).value_or(nullptr);
     const auto shown = [&](const std::string& text) { return translation ? translation->translate(text) : text; };
     IncidentCatalog out;
-    if (const auto* levels = section->find("levels"))
-        for (const auto& level : levels->items)
-            out.levels.push_back(shown(level.scalar));
+    for (const auto& level : yaml::itemsOf(section, "levels"))
+        out.levels.push_back(shown(level.scalar));
     out.levels.resize(std::max<std::size_t>(1, out.levels.size()));
     std::map<std::string, std::vector<std::string>> faults;
     std::map<std::string, std::string> complaintNames;
@@ -128,9 +128,8 @@ Result<IncidentCatalog> loadIncidentCatalog(const Disk& disk, const std::string&
         cause.level = std::clamp(cause.level, 1, static_cast<int>(out.levels.size()));
         cause.name = shown(causeFile->scalar("name"));
         complaintNames[id] = findComplaintName(*section, causeFile->scalar("complaint"));
-        if (const auto* parts = causeFile->root.find("faults"))
-            for (const auto& part : parts->items)
-                faults[id].push_back(part.scalar);
+        for (const auto& part : yaml::itemsOf(&causeFile->root, "faults"))
+            faults[id].push_back(part.scalar);
     }
     completeCauseNames(out.causes, faults);
     out.cases = listCases(*section, out.causes, complaintNames);

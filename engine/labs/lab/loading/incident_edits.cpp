@@ -37,18 +37,17 @@ void applyIncidentEdit(const yaml::Node& edit, std::vector<NodeSpec>& nodes, Rea
 {
     MapReader fields(edit, "an edit", reading);
     std::vector<std::string> names;
-    fields.required("at");
-    fields.strings("at", names);
+    fields.requiredStrings("at", names);
     FlagValues flags;
     std::string file, text, replacement;
     if (const auto* arguments = fields.optional("args")) {
         readFlagChanges(*arguments, flags, reading);
     } else if (fields.string("append", replacement)) {
-        if (fields.required("file") == nullptr || !fields.string("file", file))
+        if (!fields.requiredString("file", file))
             return;
     } else {
         for (const auto& [key, value] : {std::pair{"file", &file}, {"replace", &text}, {"with", &replacement}})
-            if (fields.required(key) == nullptr || !fields.string(key, *value))
+            if (!fields.requiredString(key, *value))
                 return;
     }
     fields.finish();

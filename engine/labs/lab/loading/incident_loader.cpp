@@ -57,9 +57,8 @@ void readFaultDebrief(MapReader& fields, IncidentFault& fault, Reading& reading)
     fields.text("prevention", fault.prevention);
     if (const auto* node = fields.required("proof")) {
         MapReader proof(*node, "“proof”", reading);
-        for (const auto& [key, value] : {std::pair{"run", &fault.proofCommand}, {"prints", &fault.proofOutput}})
-            if (proof.required(key) != nullptr)
-                proof.string(key, *value);
+        proof.requiredString("run", fault.proofCommand);
+        proof.requiredString("prints", fault.proofOutput);
         proof.string("repaired", fault.repairedOutput);
         proof.finish();
     }
@@ -165,9 +164,8 @@ Status IncidentLoader::readCase()
     HALAB_TRY(entry);
     m_case = **entry;
     MapReader fields(m_case, "a case", m_reading);
-    for (const auto& [key, value] : {std::pair{"title", &m_incident.caseTitle}, {"story", &m_incident.story}})
-        if (fields.required(key) != nullptr)
-            fields.text(key, *value);
+    fields.requiredText("title", m_incident.caseTitle);
+    fields.requiredText("story", m_incident.story);
     if (std::vector<std::string> names; fields.strings("names", names) && !m_names.useRow(names))
         m_reading.complain(m_case, "“names” of a case must be as long as the rows in “names” of “incidents”");
     fields.optional("edits");

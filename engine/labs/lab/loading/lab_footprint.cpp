@@ -10,16 +10,12 @@
 #include <algorithm>
 #include <array>
 #include <charconv>
+#include <ranges>
 #include <set>
 
 namespace halab::lab {
 
 namespace {
-
-template <std::size_t N> bool isOneOf(std::string_view word, const std::array<std::string_view, N>& candidates)
-{
-    return std::find(candidates.begin(), candidates.end(), word) != candidates.end();
-}
 
 /// Collects the addresses outside the lab that nodes would connect to.
 class ExternalAddressCollector {
@@ -53,10 +49,10 @@ public:
         static constexpr std::array<std::string_view, 7> textKeys{
             "annotations", "labels", "external_labels", "expr", "description", "summary", "text"};
         static constexpr std::array<std::string_view, 4> addressKeys{"targets", "smarthost", "server", "host"};
-        if (isOneOf(key, textKeys))
+        if (std::ranges::contains(textKeys, key))
             return;
         if (node.kind == yaml::Node::Kind::Scalar)
-            add(node.scalar, isOneOf(key, addressKeys));
+            add(node.scalar, std::ranges::contains(addressKeys, key));
         for (const auto& item : node.items)
             walk(item, key);
         for (const auto& member : node.members)
@@ -76,8 +72,7 @@ private:
         const bool isLocalhost = lowerCase(endpoint.host) == "localhost";
         const bool isLoopback = address ? address->isLoopback() : isLocalhost;
         const auto isPublished = [&](const NodeSpec& node) {
-            return std::any_of(node.publish.begin(), node.publish.end(),
-                [&](const auto& port) { return port.second == endpoint.port; });
+            return std::ranges::contains(node.publish | std::views::values, endpoint.port);
         };
         const bool isLab = m_exercise.node(endpoint.host) ||
             (m_currentNode && !m_names.resolve(*m_currentNode, endpoint).empty()) ||

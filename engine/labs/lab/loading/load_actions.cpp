@@ -14,18 +14,15 @@ using ActionKind = Action::Kind;
 /// Parses `config.set`, which sets one value in a file or replaces the file with another.
 void readConfigSet(MapReader& fields, LabCommand& out, Reading& reading)
 {
-    fields.required("file");
-    fields.string("file", out.file);
+    fields.requiredString("file", out.file);
     std::string source;
     if (fields.string("source", source)) {
         if (reading.fileFor)
             out.text = reading.fileFor(source, out.file, *fields.optional("source"));
         return;
     }
-    fields.required("path");
-    fields.string("path", out.path);
-    fields.required("value");
-    fields.string("value", out.text);
+    fields.requiredString("path", out.path);
+    fields.requiredString("value", out.text);
 }
 
 /// Returns the lab.yaml key that names what a fault applies to, such as "node" or "zone". For a fault between two
@@ -85,12 +82,9 @@ void readFaultAction(const yaml::Node& node, const FaultDefinition& fault, Actio
     const bool isPair = fault.target == Target::Pair, isLink = fault.target == Target::Link;
     const char* const firstKey = targetKeyOf(fault.target);
     const char* const secondKey = isPair ? "b" : "to";
-    fields.required(firstKey);
-    fields.string(firstKey, name);
-    if (isPair || isLink) {
-        fields.required(secondKey);
-        fields.string(secondKey, out.command.otherNode);
-    }
+    fields.requiredString(firstKey, name);
+    if (isPair || isLink)
+        fields.requiredString(secondKey, out.command.otherNode);
     if (!fault.parameter.key.empty())
         readFaultValue(fields, fault, out.command, reading);
     if (fault.target == Target::File)
@@ -115,8 +109,7 @@ void readFaultAction(const yaml::Node& node, const FaultDefinition& fault, Actio
 void readSilenceCreate(const yaml::Node& node, Action& out, Reading& reading)
 {
     MapReader fields(node, "“silence.create”", reading);
-    fields.required("at");
-    fields.string("at", out.node);
+    fields.requiredString("at", out.node);
     if (!fields.string("matchers", out.value))
         fields.required("match");
     fields.stringMap("match", out.labels);
@@ -129,8 +122,7 @@ void readSilenceCreate(const yaml::Node& node, Action& out, Reading& reading)
 void readSilenceExpire(const yaml::Node& node, Action& out, Reading& reading)
 {
     MapReader fields(node, "“silence.expire”", reading);
-    fields.required("at");
-    fields.string("at", out.node);
+    fields.requiredString("at", out.node);
     fields.required("match");
     fields.stringMap("match", out.labels);
     fields.finish();
@@ -140,16 +132,14 @@ void readSilenceExpire(const yaml::Node& node, Action& out, Reading& reading)
 void readSilenceFileAction(const yaml::Node& node, Action& out, Reading& reading)
 {
     MapReader fields(node, "the action", reading);
-    fields.required("at");
-    fields.string("at", out.node);
+    fields.requiredString("at", out.node);
     fields.finish();
 }
 
 void readAlertPost(const yaml::Node& node, Action& out, Reading& reading)
 {
     MapReader fields(node, "“alert.post”", reading);
-    fields.required("at");
-    fields.strings("at", out.nodes);
+    fields.requiredStrings("at", out.nodes);
     fields.required("labels");
     fields.stringMap("labels", out.labels);
     fields.duration("since", out.since);
@@ -163,18 +153,15 @@ void readAlertPost(const yaml::Node& node, Action& out, Reading& reading)
 void readRunUntil(const yaml::Node& node, Action& out, Reading& reading)
 {
     MapReader fields(node, "“run_until”", reading);
-    fields.required("check");
-    fields.string("check", out.id);
+    fields.requiredString("check", out.id);
     fields.finish();
 }
 
 void readAnswerAction(const yaml::Node& node, Action& out, Reading& reading)
 {
     MapReader fields(node, "the action “answer”", reading);
-    fields.required("id");
-    fields.string("id", out.id);
-    fields.required("value");
-    fields.string("value", out.value);
+    fields.requiredString("id", out.id);
+    fields.requiredString("value", out.value);
     fields.finish();
 }
 

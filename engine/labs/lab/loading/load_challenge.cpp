@@ -4,8 +4,6 @@
 #include "cluster/nodes/faults.h"
 #include "lab/loading/loading.h"
 
-#include <algorithm>
-
 namespace halab::lab::loading {
 
 namespace {
@@ -43,8 +41,7 @@ void readConditionalTexts(const yaml::Node& list, const std::string& key, std::v
         auto& entry = out.emplace_back();
         if (const auto* when = fields.required("when"))
             entry.when = predicateAlone(*when, reading);
-        fields.required("say");
-        fields.text("say", entry.say);
+        fields.requiredText("say", entry.say);
         fields.finish();
     }
 }

@@ -18,8 +18,7 @@ constexpr Duration forkDurationMax = std::chrono::minutes{30};
 Fork readFork(MapReader& fields, Reading& reading)
 {
     Fork out;
-    fields.required("title");
-    fields.text("title", out.title);
+    fields.requiredText("title", out.title);
     fields.text("say", out.say);
     fields.string("from", out.from);
     if (const auto* list = fields.required("do"))
@@ -102,7 +101,7 @@ Slider slider(const yaml::Node& node, Reading& reading)
     MapReader fields(node, "the slider", reading);
     Slider out;
     out.fork = readFork(fields, reading);
-    if (fields.required("at") && fields.strings("at", out.nodes) && out.nodes.empty())
+    if (fields.requiredStrings("at", out.nodes) && out.nodes.empty())
         reading.complain(*fields.optional("at"), "“at” of the slider must name at least one node");
     fields.string("flag", out.flag);
     fields.string("file", out.file);

@@ -1,7 +1,8 @@
-#include "lab/loading/load_reveal.h"
+// Reads the top-level key `reveal` of lab.yaml, which gives a lab its calm view.
 
 #include "base/text.h"
 #include "lab/action_wording.h"
+#include "lab/loading/loading.h"
 
 #include <algorithm>
 #include <array>

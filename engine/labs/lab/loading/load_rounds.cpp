@@ -1,6 +1,7 @@
 // Parses the `rounds` of a step, which repeat the same actions with a different failure each time. Rounds are expanded
 // here, so later code only deals with actions and checks.
 
+#include "base/text.h"
 #include "lab/loading/loading.h"
 
 #include <algorithm>
@@ -10,15 +11,11 @@ namespace halab::lab::loading {
 
 namespace {
 
-constexpr std::string_view roundPlaceholder = "{{round}}";
-
 /// Returns `node` with every "{{round}}" replaced by `round`, recursively. A round is one repetition of an exercise
 /// step's experiment.
 yaml::Node substituteRound(yaml::Node node, const std::string& round)
 {
-    for (auto at = node.scalar.find(roundPlaceholder); at != std::string::npos;
-         at = node.scalar.find(roundPlaceholder, at + round.size()))
-        node.scalar.replace(at, roundPlaceholder.size(), round);
+    replaceAll(node.scalar, "{{round}}", round);
     for (auto& item : node.items)
         item = substituteRound(std::move(item), round);
     for (auto& [key, value] : node.members)
@@ -75,8 +72,7 @@ std::vector<RoundDefinition> readRoundDefinitions(const yaml::Node& list, Readin
         } else {
             MapReader fields(item, "a round", reading);
             auto& [round, begin, end] = out.emplace_back();
-            fields.required("name");
-            fields.string("name", round.name);
+            fields.requiredString("name", round.name);
             round.title = round.name;
             fields.text("title", round.title);
             if (const auto* actionList = fields.required("begin"))
@@ -150,8 +146,7 @@ void rounds(const yaml::Node& node, const yaml::Node* checkList, Step& out, Read
     MapReader fields(node, "“rounds”", reading);
     if (!out.play.empty())
         reading.complain(node, "a step can have “rounds” or “play”, not both");
-    fields.required("title");
-    fields.text("title", out.playTitle);
+    fields.requiredText("title", out.playTitle);
     if (const auto* anchor = fields.required("anchor"))
         eventPattern(*anchor, out.roundAnchor.emplace(), reading);
     const auto* list = fields.required("each");

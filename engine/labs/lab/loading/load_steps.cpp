@@ -94,8 +94,7 @@ void feedback(const yaml::Node& list, std::vector<Feedback>& out, Reading& readi
             entry.when = predicateAlone(*when, reading);
         else if (&item != &list.items.back())
             reading.complain(item, "an entry of “fail” without “when” must be the last one");
-        fields.required("say");
-        fields.text("say", entry.say);
+        fields.requiredText("say", entry.say);
         fields.boolean("progress", entry.isProgress);
         entry.namesRetryAction = std::ranges::count(findTextActions(entry.say), "again", &TextAction::verb) > 0;
         entry.advisesRetry = entry.namesRetryAction;
@@ -108,8 +107,7 @@ void hint(const yaml::Node& node, Step& step, Reading& reading)
 {
     MapReader fields(node, "a hint", reading);
     auto& hint = step.hints.emplace_back();
-    fields.required("say");
-    fields.text("say", hint.say);
+    fields.requiredText("say", hint.say);
     fields.integer("cost", hint.cost, 0, 100);
     std::string shown;
     hint.showsLine = fields.choice("shows", shown, {"line"});
@@ -141,8 +139,7 @@ void pauses(const yaml::Node& list, std::vector<Pause>& out, Reading& reading)
             eventPattern(*on, pause.on, reading);
         if (const auto* when = fields.optional("when"))
             pause.when = predicateAlone(*when, reading);
-        fields.required("say");
-        fields.text("say", pause.say);
+        fields.requiredText("say", pause.say);
         pause.demoCaption = readDemoCaption(fields, reading);
         fields.finish();
     }
@@ -180,8 +177,7 @@ void readTryCommand(MapReader& step, Step& out, Reading& reading)
         return;
     }
     MapReader fields(*step.optional("try"), "“try”", reading);
-    fields.required("run");
-    fields.string("run", out.tryCommand);
+    fields.requiredString("run", out.tryCommand);
     fields.text("look", out.tryLook);
     fields.finish();
 }
@@ -189,11 +185,9 @@ void readTryCommand(MapReader& step, Step& out, Reading& reading)
 void readBrowserWay(const yaml::Node& node, Step& out, Reading& reading)
 {
     MapReader fields(node, "“browser”", reading);
-    fields.required("at");
-    fields.strings("at", out.browser.nodes);
+    fields.requiredStrings("at", out.browser.nodes);
     fields.string("page", out.browser.page);
-    fields.required("text");
-    fields.text("text", out.browser.text);
+    fields.requiredText("text", out.browser.text);
     if (fields.boolean("play", out.browser.plays) && out.play.empty())
         reading.complain(node, "“play” in “browser” needs a step with a button (key “play”)");
     fields.finish();
@@ -214,12 +208,9 @@ StepStage readStage(MapReader& fields)
 void step(const yaml::Node& node, Step& out, Reading& reading)
 {
     MapReader fields(node, "a step", reading);
-    fields.required("id");
-    fields.string("id", out.id);
-    fields.required("title");
-    fields.text("title", out.title);
-    fields.required("text");
-    fields.text("text", out.text);
+    fields.requiredString("id", out.id);
+    fields.requiredText("title", out.title);
+    fields.requiredText("text", out.text);
     fields.required("kind");
     std::vector<std::string> kinds;
     for (const auto& kind : stepKinds())
@@ -248,8 +239,7 @@ void step(const yaml::Node& node, Step& out, Reading& reading)
     }
     if (const auto* play = fields.optional("play")) {
         MapReader button(*play, "“play”", reading);
-        button.required("title");
-        button.text("title", out.playTitle);
+        button.requiredText("title", out.playTitle);
         if (const auto* list = button.required("do"))
             actions(*list, out.play, reading);
         button.finish();
@@ -314,8 +304,7 @@ void checks(const yaml::Node& list, const std::string& what, std::vector<Check>&
     for (const auto& node : list.items) {
         MapReader fields(node, what, reading);
         auto& check = out.emplace_back();
-        fields.required("id");
-        fields.string("id", check.id);
+        fields.requiredString("id", check.id);
         check.title = check.id;
         fields.text("title", check.title);
         fields.integer("points", check.points, 0, 100);
@@ -383,8 +372,7 @@ void narration(const yaml::Node& list, std::vector<Narration>& out, Reading& rea
         auto& entry = out.emplace_back();
         if (const auto* on = fields.required("on"))
             eventPattern(*on, entry.on, reading);
-        fields.required("say");
-        fields.text("say", entry.say);
+        fields.requiredText("say", entry.say);
         if (const auto* when = fields.optional("when"))
             entry.when = predicateAlone(*when, reading);
         fields.boolean("once", entry.once);

@@ -155,8 +155,7 @@ Storyboard readStoryboard(const yaml::Node& list, Reading& reading)
     for (const auto& item : list.items) {
         MapReader fields(item, "a scene", reading);
         auto& scene = out.emplace_back();
-        fields.required("id");
-        if (fields.string("id", scene.id) && std::ranges::count(out, scene.id, &SceneScript::id) > 1)
+        if (fields.requiredString("id", scene.id) && std::ranges::count(out, scene.id, &SceneScript::id) > 1)
             reading.complain(item, "two scenes are called “" + scene.id + "”");
         scene.trigger = readSceneTrigger(fields, reading);
         if (scene.trigger.kind != SceneTrigger::Kind::Question)

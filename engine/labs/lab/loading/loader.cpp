@@ -7,7 +7,6 @@
 #include "lab/loading/default_timing.h"
 #include "lab/loading/incident_catalog.h"
 #include "lab/loading/incident_loader.h"
-#include "lab/loading/load_reveal.h"
 #include "lab/loading/loading.h"
 #include "lab/loading/summary_cache.h"
 #include "lab/loading/lab_parts.h"
@@ -70,11 +69,9 @@ void keepDefault(const std::string& flag, const std::string& value, Exercise& ou
 
 void head(MapReader& fields, Exercise& out, Reading& reading)
 {
-    fields.required("id");
-    if (fields.string("id", out.id) && !isIdentifier(out.id))
+    if (fields.requiredString("id", out.id) && !isIdentifier(out.id))
         reading.complain(*fields.optional("id"), "an id can contain only lowercase letters, digits and dashes");
-    fields.required("title");
-    fields.text("title", out.title);
+    fields.requiredText("title", out.title);
     fields.choice("locale", out.locale, {"en"});
     fields.choice("level", out.level, {"beginner", "intermediate", "advanced"});
     fields.integer("minutes", out.minutes, 1, 600);
@@ -116,8 +113,7 @@ void variables(MapReader& fields, Exercise& out, Reading& reading)
         MapReader inner(value, "the variable “" + name.scalar + "”", reading);
         auto& variable = out.variables.emplace_back();
         variable.name = name.scalar;
-        inner.required("pool");
-        inner.strings("pool", variable.pool);
+        inner.requiredStrings("pool", variable.pool);
         inner.areShown("pool");
         std::string pick = "index";
         inner.string("pick", pick);
@@ -134,8 +130,7 @@ void variables(MapReader& fields, Exercise& out, Reading& reading)
 void readCard(const yaml::Node& node, Exercise& out, Reading& reading)
 {
     MapReader fields(node, "the card", reading);
-    fields.required("say");
-    fields.text("say", out.card.sentence);
+    fields.requiredText("say", out.card.sentence);
     fields.text("about", out.card.description);
     const auto* runs = fields.required("runs");
     fields.finish();
@@ -146,10 +141,8 @@ void readCard(const yaml::Node& node, Exercise& out, Reading& reading)
     for (const auto& item : runs->items) {
         MapReader entry(item, "a run of the card", reading);
         auto& run = out.card.runs.emplace_back();
-        entry.required("title");
-        entry.text("title", run.title);
-        entry.required("step");
-        if (entry.string("step", run.step) && !std::ranges::contains(out.steps, run.step, &Step::id))
+        entry.requiredText("title", run.title);
+        if (entry.requiredString("step", run.step) && !std::ranges::contains(out.steps, run.step, &Step::id))
             reading.complain(item, "there is no step “" + run.step + "”");
         entry.finish();
     }
@@ -302,8 +295,7 @@ Result<Exercise> loadExercise(
     const bool isReview = part == LabPart::Review;
     const auto reviewSeed = std::max<std::uint64_t>(1, incidentNumber);
     auto root = yaml::load(isReview ? loading::renameServers(out.text, reviewSeed) : out.text, out.file);
-    if (!root)
-        return std::unexpected(root.error());
+    HALAB_TRY(root);
     Reading reading(out.file);
     MapReader fields(*root, "the exercise", reading);
     const int version = loader_detail::formatVersion(fields, reading);

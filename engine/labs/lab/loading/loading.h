@@ -20,7 +20,7 @@ PredicatePtr predicate(MapReader& fields, Reading& reading);
 /// A map with nothing but a predicate.
 PredicatePtr predicateAlone(const yaml::Node& node, Reading& reading);
 // predicates/event.cpp
-bool eventPattern(const yaml::Node& outer, EventPattern& out, Reading& reading);
+void eventPattern(const yaml::Node& outer, EventPattern& out, Reading& reading);
 // predicates/drill.cpp
 void drillAction(const yaml::Node& node, Action& out, Reading& reading);
 
@@ -51,6 +51,10 @@ void readCharts(const yaml::Node& list, std::vector<StepChart>& out, Reading& re
 void readLabDemo(MapReader& lab, Exercise& out, Reading& reading);
 void readStepDemo(MapReader& step, Step& out, Reading& reading);
 std::optional<std::string> readDemoCaption(MapReader& line, Reading& reading);
+
+/// load_reveal.cpp: sets StepStage::calm and StepStage::button of all steps from the top-level key `reveal`. Call it
+/// after the nodes and the steps have been read.
+void readReveal(MapReader& fields, Exercise& out, Reading& reading);
 
 // load_storyboard.cpp
 Storyboard readStoryboard(const yaml::Node& list, Reading& reading);

@@ -47,12 +47,6 @@ struct Sentence {
     bool hasColon = false;
 };
 
-bool isWordCharacter(char c)
-{
-    const char lower = lowerAscii(c);
-    return (lower >= 'a' && lower <= 'z') || (c >= '0' && c <= '9');
-}
-
 /// Returns the offset of the next whitespace from `at`, skipping over code spans and placeholders.
 std::size_t findTokenEnd(std::string_view text, std::size_t at)
 {
@@ -76,10 +70,10 @@ bool isListMarker(std::string_view token)
 char trailingPunctuation(std::string_view token)
 {
     const auto isEnd = [](char c) {
-        return isWordCharacter(c) || std::string_view(".?!:").find(c) != std::string_view::npos;
+        return isAsciiAlphanumeric(c) || std::string_view(".?!:").find(c) != std::string_view::npos;
     };
     const auto found = std::find_if(token.rbegin(), token.rend(), isEnd);
-    return found == token.rend() || isWordCharacter(*found) ? '\0' : *found;
+    return found == token.rend() || isAsciiAlphanumeric(*found) ? '\0' : *found;
 }
 
 /// Lowercases a token and trims its punctuation: "“Beats”," → "beats". Code and placeholders become "-".
@@ -87,8 +81,8 @@ std::string normalizeWord(std::string_view token)
 {
     if (token.find('`') != std::string_view::npos || token.find("{{") != std::string_view::npos)
         return "-";
-    const auto first = std::ranges::find_if(token, isWordCharacter);
-    const auto last = std::find_if(token.rbegin(), token.rend(), isWordCharacter).base();
+    const auto first = std::ranges::find_if(token, isAsciiAlphanumeric);
+    const auto last = std::find_if(token.rbegin(), token.rend(), isAsciiAlphanumeric).base();
     return first == token.end() ? std::string() : lowerAscii(std::string(first, last));
 }
 

@@ -2,6 +2,7 @@
 
 #include "base/durations.h"
 #include "base/yaml.h"
+#include "base/yaml_access.h"
 #include "host/vocabulary.h"
 #include "cluster/nodes/faults.h"
 
@@ -22,10 +23,8 @@ void duration(const yaml::Node* map, std::string_view key, Duration& out)
 
 void firstAlert(const yaml::Node& rules, AlertingIntervals& out)
 {
-    const auto* groups = rules.find("groups");
-    for (const auto& group : groups ? groups->items : std::vector<yaml::Node>{}) {
-        const auto* list = group.find("rules");
-        for (const auto& rule : list ? list->items : std::vector<yaml::Node>{}) {
+    for (const auto& group : yaml::itemsOf(&rules, "groups")) {
+        for (const auto& rule : yaml::itemsOf(&group, "rules")) {
             if (!rule.find("alert"))
                 continue;
             duration(&rule, "for", out.holdDuration);

@@ -1,5 +1,6 @@
 #include "lab/loading/translation_check.h"
 
+#include "base/append_unique.h"
 #include "base/ascii.h"
 #include "base/text.h"
 #include "base/yaml.h"
@@ -14,10 +15,7 @@ namespace {
 
 using MarkupSpans = std::set<std::string>;
 
-bool isLetterOrNonAscii(char c)
-{
-    return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || static_cast<unsigned char>(c) >= 0x80;
-}
+bool isLetterOrNonAscii(char c) { return isAsciiLetter(c) || static_cast<unsigned char>(c) >= 0x80; }
 
 /// Removes each span from `open` to `close` from `text`, and returns the spans including their delimiters.
 MarkupSpans extractSpans(std::string& text, std::string_view open, std::string_view close)
@@ -84,8 +82,7 @@ bool needsTranslation(std::string text, const std::vector<std::string>& nodes)
 {
     extractSpans(text, "{{", "}}");
     extractSpans(text, "`", "`");
-    return !isQuantity(text) && std::ranges::find(nodes, text) == nodes.end() &&
-        std::ranges::any_of(text, isLetterOrNonAscii);
+    return !isQuantity(text) && !std::ranges::contains(nodes, text) && std::ranges::any_of(text, isLetterOrNonAscii);
 }
 
 std::size_t countCodePoints(std::string_view text)
@@ -142,9 +139,7 @@ void appendTranslatable(TranslatableTexts& out, const std::vector<SourceText>& m
 /// never displayed.
 bool isChoiceId(const Exercise& exercise, const std::string& text)
 {
-    const auto isInPool = [&](const Variable& variable) {
-        return std::ranges::find(variable.pool, text) != variable.pool.end();
-    };
+    const auto isInPool = [&](const Variable& variable) { return std::ranges::contains(variable.pool, text); };
     const auto isId = [&](const Question* question) {
         return question->choiceTexts.contains(text) && question->choiceText(text) != text;
     };
@@ -163,8 +158,7 @@ Result<TranslatableTexts> collectTranslatableTexts(const Disk& disk, const std::
     for (const auto& exercise : loadEachCause(disk, folder)) {
         HALAB_TRY(exercise);
         for (const auto& node : exercise->nodes)
-            if (std::ranges::count(out.nodeNames, node.name) == 0)
-                out.nodeNames.push_back(node.name);
+            appendUnique(out.nodeNames, node.name);
         appendTranslatable(out, exercise->texts);
         std::erase_if(out.texts, [&](const SourceText& sourceText) { return isChoiceId(*exercise, sourceText.text); });
     }

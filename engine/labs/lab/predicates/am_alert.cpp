@@ -57,7 +57,10 @@ private:
             if (!*matches || (!m_state.empty() && alert["status"]["state"].text() != m_state))
                 continue;
             const auto fingerprint = alert["fingerprint"].text();
-            const auto equal = existsOnOtherNodes(fingerprint, scope, evidence);
+            const auto equal =
+                holdsOnOtherNodes(m_equalOn, alertsPath, scope, evidence, [&](const json::Value& alerts) {
+                    return findElementWith(alerts, "fingerprint", fingerprint) != nullptr;
+                });
             if (!equal)
                 return PredicateResult::unknown();
             if (*equal && !m_count.isSet())
@@ -65,24 +68,6 @@ private:
             count += *equal ? 1 : 0;
         }
         return m_count.isSet() ? m_count.evaluate(count, *response) : PredicateResult::no();
-    }
-
-    /// Returns whether every node in the predicate's `equal_on` list has an alert with this fingerprint. Returns
-    /// std::nullopt if any of these nodes has not responded yet.
-    std::optional<bool> existsOnOtherNodes(
-        const std::string& fingerprint, const EvidenceScope& scope, Evidence& evidence) const
-    {
-        bool equal = true;
-        for (const auto& other : m_equalOn) {
-            if (other == "any")
-                continue; // this node already satisfies "any"
-            const auto* otherResponse =
-                freshResponse(resolveName(other, evidence).value_or(other), alertsPath, scope, evidence);
-            if (!otherResponse)
-                return std::nullopt;
-            equal = equal && findElementWith(otherResponse->json, "fingerprint", fingerprint);
-        }
-        return equal;
     }
 
     static PredicateResult sinceArrival(

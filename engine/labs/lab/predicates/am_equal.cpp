@@ -13,8 +13,7 @@ public:
     AmEqualPredicate(const yaml::Node& node, Reading& reading)
     {
         MapReader fields(node, "an “am.equal” predicate", reading);
-        fields.required("nodes");
-        fields.strings("nodes", m_nodes);
+        fields.requiredStrings("nodes", m_nodes);
         fields.required("store");
         std::string store;
         fields.choice("store", store, {"silences"});
@@ -49,8 +48,7 @@ private:
         if (silences.size() != otherSilences.size())
             return false;
         for (std::size_t i = 0; i < silences.size(); ++i) {
-            const auto* copy = findElementWith(otherSilences, "id", silences.at(i)["id"].text());
-            if (!copy || !isSameSilence(silences.at(i), *copy))
+            if (!containsSilence(otherSilences, silences.at(i)))
                 return false;
         }
         return true;

@@ -98,7 +98,8 @@ private:
             const auto& silence = response->json.at(i);
             if (!matchesSilence(silence, evidence))
                 continue;
-            const auto equal = isEqualOnOtherNodes(silence, scope, evidence);
+            const auto equal = holdsOnOtherNodes(m_equalOn, silencesPath, scope, evidence,
+                [&](const json::Value& others) { return containsSilence(others, silence); });
             if (!equal)
                 return PredicateResult::unknown();
             if (*equal && !m_count.isSet())
@@ -128,25 +129,6 @@ private:
         const auto* created =
             evidence.events().first(kind::silenceCreated, 0, [&](const Event& e) { return field::id(e) == id; });
         return created && isNamed(created->node, m_originNode, evidence);
-    }
-
-    /// Returns whether all `equal_on` nodes have an identical silence. Returns std::nullopt if any of these nodes has
-    /// not responded yet.
-    std::optional<bool> isEqualOnOtherNodes(
-        const json::Value& silence, const EvidenceScope& scope, Evidence& evidence) const
-    {
-        bool equal = true;
-        for (const auto& other : m_equalOn) {
-            if (other == "any")
-                continue; // this node already satisfies "any"
-            const auto* otherResponse =
-                freshResponse(resolveName(other, evidence).value_or(other), silencesPath, scope, evidence);
-            if (!otherResponse)
-                return std::nullopt;
-            const auto* copy = findElementWith(otherResponse->json, "id", silence["id"].text());
-            equal = equal && copy && isSameSilence(silence, *copy);
-        }
-        return equal;
     }
 
     SilenceEffect::LabelValues m_match, m_coveredLabels;

@@ -64,8 +64,7 @@ void readChoiceLocations(const yaml::Node& map, Question& question, Reading& rea
     for (const auto& [choice, location] : map.members) {
         MapReader fields(location, "the place of “" + choice.scalar + "”", reading);
         auto& out = question.choiceLocations[choice.scalar];
-        fields.required("at");
-        fields.string("at", out.node);
+        fields.requiredString("at", out.node);
         if (fields.string("file", out.file))
             fields.required("path");
         fields.string("path", out.path);
@@ -117,9 +116,7 @@ void readLegacyChoiceTexts(const yaml::Node& map, Question& question, Reading& r
 /// (`truth`) and all feedback refer to existing choices.
 void validateChoices(const yaml::Node& node, const Question& question, Reading& reading)
 {
-    const auto isChoice = [&](const std::string& text) {
-        return std::ranges::find(question.choices, text) != question.choices.end();
-    };
+    const auto isChoice = [&](const std::string& text) { return std::ranges::contains(question.choices, text); };
     for (const auto& right : question.correctChoices) {
         for (const auto& value : possibleValuesOf(right, reading)) {
             if (!isChoice(value))
@@ -165,7 +162,7 @@ std::vector<ConditionalAnswer> readConditionalAnswers(const yaml::Node& map, con
             out.push_back({.choice = choice.scalar, .when = std::move(when)});
     }
     for (const auto& defaultChoice : question.correctChoices) {
-        if (std::ranges::find(question.choices, defaultChoice) != question.choices.end() &&
+        if (std::ranges::contains(question.choices, defaultChoice) &&
             !question.wrongChoiceFeedback.contains(defaultChoice))
             reading.complain(
                 map, "with “instead”, the choice “" + defaultChoice + "” can be wrong and needs feedback, too");
@@ -178,10 +175,8 @@ public:
     AnswerPredicate(const yaml::Node& node, Reading& reading)
     {
         MapReader fields(node, "an “answer” predicate", reading);
-        fields.required("id");
-        fields.string("id", m_question.id);
-        fields.required("ask");
-        fields.text("ask", m_question.prompt);
+        fields.requiredString("id", m_question.id);
+        fields.requiredText("ask", m_question.prompt);
         readChoices(fields, m_question, reading);
         if (const auto* earlier = fields.optional("was"))
             readLegacyChoiceTexts(*earlier, m_question, reading);

@@ -11,6 +11,21 @@ const ApiResponse* freshResponse(
     return response && response->status == 200 && response->requestedAt >= scope.notBefore ? response : nullptr;
 }
 
+std::optional<bool> holdsOnOtherNodes(const std::vector<std::string>& nodes, const std::string& path,
+    const EvidenceScope& scope, Evidence& evidence, const std::function<bool(const json::Value&)>& holds)
+{
+    bool holdsOnAll = true;
+    for (const auto& node : nodes) {
+        if (node == "any")
+            continue; // the caller's own node already satisfies "any"
+        const auto* response = freshResponse(resolveName(node, evidence).value_or(node), path, scope, evidence);
+        if (!response)
+            return std::nullopt;
+        holdsOnAll = holdsOnAll && holds(response->json);
+    }
+    return holdsOnAll;
+}
+
 std::optional<bool> hasLabels(
     const json::Value& labels, const std::map<std::string, std::string>& wanted, const Evidence& evidence)
 {
@@ -33,9 +48,13 @@ const json::Value* findElementWith(const json::Value& list, const char* key, con
     return nullptr;
 }
 
-bool isSameSilence(const json::Value& silence, const json::Value& other)
+bool containsSilence(const json::Value& silences, const json::Value& silence)
 {
-    for (const auto* key : {"id", "startsAt", "endsAt", "updatedAt", "createdBy", "comment"}) {
+    const auto* copy = findElementWith(silences, "id", silence["id"].text());
+    if (!copy)
+        return false;
+    const auto& other = *copy;
+    for (const auto* key : {"startsAt", "endsAt", "updatedAt", "createdBy", "comment"}) {
         if (silence[key].text() != other[key].text())
             return false;
     }

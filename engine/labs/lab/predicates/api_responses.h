@@ -6,6 +6,7 @@
 #include "exercise/predicate.h"
 #include "lab/evidence/evidence.h"
 
+#include <functional>
 #include <map>
 #include <optional>
 #include <string>
@@ -20,6 +21,11 @@ struct Reading;
 const ApiResponse* freshResponse(
     const std::string& node, const std::string& path, const EvidenceScope& scope, Evidence& evidence);
 
+/// Returns whether `holds` accepts the response of each node in an `equal_on` list. Returns std::nullopt if one of them
+/// has not responded yet.
+std::optional<bool> holdsOnOtherNodes(const std::vector<std::string>& nodes, const std::string& path,
+    const EvidenceScope& scope, Evidence& evidence, const std::function<bool(const json::Value&)>& holds);
+
 /// Returns whether the JSON map `labels` contains all of `wanted`. A wanted value may refer to a node by its role, such
 /// as the first Alertmanager. Returns std::nullopt if that node is not known yet.
 std::optional<bool> hasLabels(
@@ -30,7 +36,8 @@ const json::Value* findElementWith(const json::Value& list, const char* key, con
 
 inline constexpr char silencesPath[] = "/api/v2/silences";
 
-bool isSameSilence(const json::Value& silence, const json::Value& other);
+/// Returns true if the JSON array `silences` has an identical copy of `silence`.
+bool containsSilence(const json::Value& silences, const json::Value& silence);
 
 /// A comparison with a constant, written as {op: ">=", value: 3}.
 class NumericComparison {

@@ -13,6 +13,14 @@ namespace {
 
 class CompositePredicate : public Predicate {
 public:
+    CompositePredicate(const yaml::Node& list, Reading& reading)
+    {
+        if (list.kind != yaml::Node::Kind::Sequence || list.items.empty())
+            reading.complain(list, "“all” and “any” need a list of predicates");
+        for (const auto& item : list.items)
+            add(loading::predicateAlone(item, reading));
+    }
+
     std::vector<std::string> referencedNodes() const final { return collect(&Predicate::referencedNodes); }
 
     std::vector<const Question*> questions() const final { return collect(&Predicate::questions); }
@@ -24,13 +32,6 @@ public:
 
 protected:
     CompositePredicate() = default;
-    CompositePredicate(const yaml::Node& list, Reading& reading)
-    {
-        if (list.kind != yaml::Node::Kind::Sequence || list.items.empty())
-            reading.complain(list, "“all” and “any” need a list of predicates");
-        for (const auto& item : list.items)
-            add(loading::predicateAlone(item, reading));
-    }
 
     void add(PredicatePtr part)
     {
@@ -72,10 +73,7 @@ private:
 
 class AllPredicate final : public CompositePredicate {
 public:
-    AllPredicate(const yaml::Node& list, Reading& reading)
-        : CompositePredicate(list, reading)
-    {
-    }
+    using CompositePredicate::CompositePredicate;
     std::vector<std::string> requiredNodes() const override { return collect(&Predicate::requiredNodes); }
     std::vector<std::string> nodesRequiredByInvariant() const override
     {
@@ -90,10 +88,7 @@ public:
 
 class AnyPredicate final : public CompositePredicate {
 public:
-    AnyPredicate(const yaml::Node& list, Reading& reading)
-        : CompositePredicate(list, reading)
-    {
-    }
+    using CompositePredicate::CompositePredicate;
     std::vector<std::string> evidenceSourceNodes() const override { return collect(&Predicate::evidenceSourceNodes); }
     PredicateResult evaluate(const EvidenceScope& scope, Evidence& evidence) const override
     {

@@ -29,9 +29,8 @@ bool yamlContainsText(const yaml::Node& node, const std::string& text)
 {
     if (node.kind == yaml::Node::Kind::Scalar && node.scalar.find(text) != std::string::npos)
         return true;
-    return std::any_of(
-               node.items.begin(), node.items.end(), [&](const auto& item) { return yamlContainsText(item, text); }) ||
-        std::any_of(node.members.begin(), node.members.end(), [&](const auto& member) {
+    return std::ranges::any_of(node.items, [&](const auto& item) { return yamlContainsText(item, text); }) ||
+        std::ranges::any_of(node.members, [&](const auto& member) {
             return member.key.scalar.find(text) != std::string::npos || yamlContainsText(member.value, text);
         });
 }

@@ -18,8 +18,7 @@ public:
     DecisionPredicate(const yaml::Node& node, Reading& reading)
     {
         MapReader fields(node, "a “decision” predicate", reading);
-        fields.required("at");
-        fields.strings("at", m_nodes);
+        fields.requiredStrings("at", m_nodes);
         fields.string("group", m_group);
         fields.choice("outcome", m_outcome, {"sent", "skipped", "failed"});
         fields.string("reason", m_reason);
@@ -35,10 +34,8 @@ private:
     {
         bool any = false;
         const auto nodes = resolveNodeNames(m_nodes, {NodeKind::Alertmanager}, evidence, any);
-        return std::ranges::find(nodes, event.node) != nodes.end() &&
-            (m_outcome.empty() || field::outcome(event) == m_outcome) &&
-            (m_reason.empty() || event.reason == m_reason) &&
-            (m_group.empty() || field::group(event).find(m_group) != std::string::npos);
+        return std::ranges::contains(nodes, event.node) && (m_outcome.empty() || field::outcome(event) == m_outcome) &&
+            (m_reason.empty() || event.reason == m_reason) && field::group(event).contains(m_group);
     }
 
     std::vector<std::string> m_nodes;

@@ -42,8 +42,7 @@ std::shared_ptr<const ScriptedTrial> readScriptedTrial(const yaml::Node& node, R
     step.id = "trial";
     step.kind = stepKindNamed("do");
     MapReader fields(node, "an entry of “trials”", reading);
-    fields.required("title");
-    fields.text("title", step.title);
+    fields.requiredText("title", step.title);
     fields.duration("replay", out->walReplay);
     fields.strings("without", out->omitted);
     fields.stringMap("clones", out->clones);

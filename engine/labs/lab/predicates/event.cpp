@@ -31,7 +31,7 @@ private:
 
 namespace loading {
 
-bool eventPattern(const yaml::Node& outer, EventPattern& out, Reading& reading)
+void eventPattern(const yaml::Node& outer, EventPattern& out, Reading& reading)
 {
     // {event: {kind: …}} and {kind: …} mean the same.
     const auto* inner =
@@ -48,7 +48,6 @@ bool eventPattern(const yaml::Node& outer, EventPattern& out, Reading& reading)
     }
     fields.stringMap("match", out.fields);
     fields.finish();
-    return !out.kind.empty();
 }
 
 } // namespace loading

@@ -8,14 +8,13 @@ namespace halab::lab {
 
 namespace {
 
-/// Returns the id of the last event of `kind` on `node`, or 0. If both `field` and `value` are non-empty, considers
-/// only events in which that field has that value.
+/// Returns the id of the last event of `kind` on `node`, or 0. If `value` is not empty, considers only events in which
+/// `field` has that value.
 EventId lastEventId(std::string_view kind, const std::string& node, const Evidence& evidence,
     std::string_view field = {}, std::string_view value = {})
 {
     const auto* event = evidence.events().last(kind, [&](const Event& candidate) {
-        return candidate.node == node &&
-            (field.empty() || value.empty() || candidate.fieldText(std::string(field)) == value);
+        return candidate.node == node && (value.empty() || candidate.fieldText(field) == value);
     });
     return event ? event->id : EventId{0};
 }

@@ -4,12 +4,11 @@
 
 #include "exercise/map_reader.h"
 #include "exercise/node_linter.h"
-#include "lab/evidence/node_availability.h"
+#include "lab/predicates/drill.h"
 #include "lab/predicates/in_use.h"
 #include "lab/predicates/table.h"
 
 #include <algorithm>
-#include <iterator>
 
 namespace halab::lab {
 
@@ -56,23 +55,13 @@ public:
         // the node rejects it.
         const bool hasInvalidFile = std::ranges::any_of(
             *findings, [](const LintFinding& finding) { return finding.rule == LintFinding::unreadableRule; });
-        if (std::ranges::any_of(evidence.exercise().nodes, hasRejected) ||
-            (hasInvalidFile && !areConfigsLoaded(evidence)))
+        const auto areConfigsLoaded = [&] { return describeUnloadedChange(evidence).empty(); };
+        if (std::ranges::any_of(evidence.exercise().nodes, hasRejected) || (hasInvalidFile && !areConfigsLoaded()))
             return m_mustBeLoaded ? PredicateResult::no() : PredicateResult::unknown();
-        return m_mustBeLoaded && !areConfigsLoaded(evidence) ? PredicateResult::no()
-                                                             : PredicateResult::yes(evidence.now());
+        return m_mustBeLoaded && !areConfigsLoaded() ? PredicateResult::no() : PredicateResult::yes(evidence.now());
     }
 
 private:
-    /// Returns true if all running nodes have loaded their files and flags. The others will load them when they start.
-    static bool areConfigsLoaded(const Evidence& evidence)
-    {
-        return std::ranges::all_of(evidence.exercise().nodes, [&](const NodeSpec& node) {
-            return isNodeUnavailable(evidence.state(node.name)) ||
-                (hasReadFlags(node.name, evidence) && hasReadFile(node.name, {}, evidence));
-        });
-    }
-
     LintFilter m_filter;
     bool m_mustBeLoaded = false;
 };

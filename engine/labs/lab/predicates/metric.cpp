@@ -20,8 +20,7 @@ public:
     {
         MapReader fields(node, "a “metric” predicate", reading);
         readNodes(fields);
-        fields.required("name");
-        fields.string("name", m_selector);
+        fields.requiredString("name", m_selector);
         fields.boolean("absent", m_mustBeAbsent);
         if (!m_mustBeAbsent)
             m_comparison.read(fields);

@@ -19,7 +19,7 @@ bool mentionsAnySubject(const Event& notification, const std::vector<std::string
     for (const auto& part : {field::labels, field::alertName, field::instances, field::title})
         text += lowerAscii(part(notification)) + '\n';
     return std::ranges::any_of(
-        subjects, [&](const std::string& subject) { return text.find(lowerAscii(subject)) != std::string::npos; });
+        subjects, [&](const std::string& subject) { return text.contains(lowerAscii(subject)); });
 }
 
 /// Returns the status of the alert about `instance` in `notification`, or that of the group if `instance` is empty. A
@@ -35,8 +35,7 @@ std::string statusOfAlert(const Event& notification, const std::string& instance
 NotificationPredicate::NotificationPredicate(const yaml::Node& node, Reading& reading)
 {
     MapReader fields(node, "a “notification” predicate", reading);
-    fields.required("receiver");
-    fields.strings("receiver", m_receivers);
+    fields.requiredStrings("receiver", m_receivers);
     fields.choice("status", m_status, {"firing", "resolved"});
     fields.string("of", m_statusOf);
     fields.stringMap("match", m_match);

@@ -79,8 +79,7 @@ PredicateResult anyOf(const std::vector<PredicateResult>& findings)
 
 void PerNodePredicate::readNodes(MapReader& fields, std::string_view key)
 {
-    fields.required(key);
-    fields.strings(key, m_nodeReferences);
+    fields.requiredStrings(key, m_nodeReferences);
 }
 
 void PerNodePredicate::readExactNodeCount(MapReader& fields) { fields.integer("exactly", m_exactNodeCount, 0, 1000); }

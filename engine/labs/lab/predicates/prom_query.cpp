@@ -21,8 +21,7 @@ public:
     {
         MapReader fields(node, "a “prom.query” predicate", reading);
         readNodes(fields);
-        fields.required("expr");
-        fields.string("expr", m_expression);
+        fields.requiredString("expr", m_expression);
         m_comparison.read(fields);
         fields.finish();
     }

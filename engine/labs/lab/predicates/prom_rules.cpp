@@ -17,13 +17,8 @@ namespace {
 
 void collectSelectors(const promql::Expr& expr, std::set<std::string>& out)
 {
-    if (const auto* selector = expr.as<promql::VectorSelector>()) {
-        std::vector<std::string> matchers;
-        matchers.reserve(selector->matchers.size());
-        for (const auto& matcher : selector->matchers)
-            matchers.push_back(matcher.toString());
-        out.insert("{" + joined(matchers) + "}");
-    }
+    if (const auto* selector = expr.as<promql::VectorSelector>())
+        out.insert("{" + joined(selector->matchers, ", ", &model::Matcher::toString) + "}");
     for (const auto* child : promql::childrenOf(expr))
         collectSelectors(**child, out);
 }
@@ -32,7 +27,7 @@ void collectSelectors(const promql::Expr& expr, std::set<std::string>& out)
 /// anyway.
 void collectSelectors(const yaml::Node& node, std::set<std::string>& out)
 {
-    const auto* exprNode = node.kind == yaml::Node::Kind::Map ? node.find("expr") : nullptr;
+    const auto* exprNode = node.find("expr");
     if (const auto expr = exprNode ? promql::parseOfAnyRelease(exprNode->scalar) : nullptr)
         collectSelectors(*expr, out);
     for (const auto& item : node.items)
@@ -48,8 +43,7 @@ public:
     {
         MapReader fields(node, "a “prom.rules” predicate", reading);
         readNodes(fields);
-        fields.required("file");
-        fields.string("file", m_file);
+        fields.requiredString("file", m_file);
         fields.finish();
     }
 

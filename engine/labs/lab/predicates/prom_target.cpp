@@ -20,8 +20,7 @@ public:
     {
         MapReader fields(node, "a “prom.target” predicate", reading);
         readNodes(fields);
-        fields.required("instance");
-        fields.string("instance", m_instance);
+        fields.requiredString("instance", m_instance);
         fields.required("health");
         fields.choice("health", m_health, {"up", "down", "unknown"});
         fields.finish();

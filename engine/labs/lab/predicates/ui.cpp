@@ -13,8 +13,7 @@ public:
     UiOpenedPredicate(const yaml::Node& node, Reading& reading)
     {
         MapReader fields(node, "a “ui” predicate", reading);
-        fields.required("opened");
-        fields.string("opened", m_viewName);
+        fields.requiredString("opened", m_viewName);
         fields.finish();
     }
 
