@@ -3,7 +3,6 @@
 #include "base/human_duration.h"
 #include "cluster/nodes/kinds.h"
 #include "host/steps.h"
-#include "lab/checks/judge.h"
 
 #include <algorithm>
 #include <cassert>
@@ -62,48 +61,41 @@ private:
 };
 
 /// Applies journal inputs to a session, and discards the results.
-class InputApplier {
-public:
-    explicit InputApplier(Session& session)
-        : m_session(session)
-    {
-    }
+struct InputApplier {
+    Session& session;
 
-    void operator()(const CommandInput& input) const { (void)m_session.perform(input.command, input.by); }
+    void operator()(const CommandInput& input) const { (void)session.perform(input.command, input.by); }
     void operator()(const HttpRequestInput& input) const
     {
-        m_session.request(input.node, input.request, input.timeout, [](const auto& /*response*/) {});
+        session.request(input.node, input.request, input.timeout, [](const auto& /*response*/) {});
     }
-    void operator()(const CancelRequestInput& input) const { m_session.cancelRequest(input.requestId); }
+    void operator()(const CancelRequestInput& input) const { session.cancelRequest(input.requestId); }
     void operator()(const FireAlertInput& input) const
     {
-        (void)m_session.fire(input.alert, [](const Status& /*status*/) {});
+        (void)session.fire(input.alert, [](const Status& /*status*/) {});
     }
-    void operator()(const ResolveAlertInput& input) const { (void)m_session.resolve(input.alertId); }
-    void operator()(const PageOpenedInput& input) const { m_session.opened(input.page); }
-    void operator()(const AnswerInput& input) const { m_session.answer(input.question, input.value); }
-    void operator()(const ShowHintInput& input) const { (void)m_session.showHint(input.index); }
-    void operator()(const SolveStepInput& /*input*/) const { (void)m_session.solveStep(); }
-    void operator()(const PlayInput& /*input*/) const { (void)m_session.play(); }
-    void operator()(const SkipStepInput& /*input*/) const { (void)m_session.skipStep(); }
-    void operator()(const TryForkInput& input) const { (void)m_session.tryFork(input.index); }
+    void operator()(const ResolveAlertInput& input) const { (void)session.resolve(input.alertId); }
+    void operator()(const PageOpenedInput& input) const { session.opened(input.page); }
+    void operator()(const AnswerInput& input) const { session.answer(input.question, input.value); }
+    void operator()(const ShowHintInput& input) const { (void)session.showHint(input.index); }
+    void operator()(const SolveStepInput& /*input*/) const { (void)session.solveStep(); }
+    void operator()(const PlayInput& /*input*/) const { (void)session.play(); }
+    void operator()(const SkipStepInput& /*input*/) const { (void)session.skipStep(); }
+    void operator()(const TryForkInput& input) const { (void)session.tryFork(input.index); }
     void operator()(const AddNodeInput& input) const
     {
-        (void)m_session.redesign(
+        (void)session.redesign(
             {.verb = DesignEdit::addLinkedNode, .name = std::string(kindOf(input.kind).keyword)}, input.by);
     }
     void operator()(const RemoveNodeInput& input) const
     {
-        (void)m_session.redesign({.verb = DesignEdit::remove, .name = input.node}, input.by);
+        (void)session.redesign({.verb = DesignEdit::remove, .name = input.node}, input.by);
     }
-    void operator()(const RedesignInput& input) const { (void)m_session.redesign(input.change, input.by); }
+    void operator()(const RedesignInput& input) const { (void)session.redesign(input.change, input.by); }
     void operator()(const RestoreNodeInput& input) const
     {
-        (void)m_session.redesign({.verb = DesignEdit::restore, .name = input.node}, input.by);
+        (void)session.redesign({.verb = DesignEdit::restore, .name = input.node}, input.by);
     }
-
-private:
-    Session& m_session;
 };
 
 bool isAtOrBefore(const JournalPosition& entry, const JournalPosition& until)
@@ -133,7 +125,7 @@ Status continueReplay(JournaledSession& run, const Journal& journal, const Journ
     if (journal.runtime != "simulated")
         return fail(ErrorKind::Unsupported, "only simulated runs can be repeated, and this one ran in real time");
     ReplayCursor cursor(run, until, onProgress);
-    const InputApplier applier(run);
+    const InputApplier applier{run};
     for (auto i = run.journal().entries.size(); i < journal.entries.size(); ++i) {
         const auto& entry = journal.entries[i];
         if (!isAtOrBefore(entry.position, until))

@@ -1,6 +1,6 @@
 #pragma once
 
-// Reads and writes the member "alerts" of a node in a recording, for view_lines.h. Releases up to 1.3 ignore it.
+// Reads and writes the member "alerts" of a node in a recording, for view_lines.cpp. Releases up to 1.3 ignore it.
 
 #include "lab/recording/fields.h"
 #include "model/held_alert.h"

@@ -44,8 +44,8 @@ Result<RunComparison> compareRuns(const RecordingSummary& left, const RecordingS
         }
     }
     const auto leftMoments = momentsOf(left), rightMoments = momentsOf(right);
-    const auto isSame = [](const NarratedMoment& a, const NarratedMoment& b) { return a.text == b.text; };
-    const auto [a, b] = std::ranges::mismatch(leftMoments, rightMoments, isSame);
+    const auto [a, b] =
+        std::ranges::mismatch(leftMoments, rightMoments, {}, &NarratedMoment::text, &NarratedMoment::text);
     if (a != leftMoments.end() || b != rightMoments.end())
         out.firstDifference = FirstDifference{.left = a == leftMoments.end() ? NarratedMoment() : *a,
             .right = b == rightMoments.end() ? NarratedMoment() : *b};

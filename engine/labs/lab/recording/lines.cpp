@@ -1,7 +1,6 @@
 #include "lab/recording/lines.h"
 
 #include "lab/recording/fields.h"
-#include "lab/recording/view_lines.h"
 
 #include <algorithm>
 #include <array>

@@ -11,6 +11,8 @@
 
 namespace halab::lab::recording_lines {
 
+class FieldReader;
+
 /// Returns the limits on the text of a recording file of `fileBytes`. A run of any length stays within them, because
 /// its text compresses about tenfold. A crafted file that expands much further does not.
 inline GzipLineLimits lineLimits(std::size_t fileBytes)
@@ -48,6 +50,7 @@ SharedText readBody(const json::Value& value, const BodyLookup& bodyOf);
 /// Parses one line of a recording into an entry, such as an event or an API response. Returns std::nullopt if the line
 /// is malformed or of an unknown kind.
 std::optional<RecordedEntry> readEntry(const json::Value& value, Time start, const BodyLookup& bodyOf);
+std::optional<RecordedEntry> readViewChange(FieldReader& line, Time start, const BodyLookup& bodyOf);
 std::optional<RecordedResult> readEnd(const json::Value& value, Time start);
 
 } // namespace halab::lab::recording_lines

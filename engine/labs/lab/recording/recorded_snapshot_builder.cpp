@@ -32,9 +32,8 @@ void RecordedSnapshotBuilder::apply(const ViewChange& change)
     m_snapshot.speed = change.speed;
     for (const auto& node : change.nodes)
         replaceOrAppend(m_snapshot.nodes, node, [&](const NodeView& existing) { return existing.name == node.name; });
-    std::erase_if(m_snapshot.nodes, [&](const NodeView& node) {
-        return std::ranges::find(change.removedNodes, node.name) != change.removedNodes.end();
-    });
+    std::erase_if(
+        m_snapshot.nodes, [&](const NodeView& node) { return std::ranges::contains(change.removedNodes, node.name); });
     if (!change.links.empty())
         m_snapshot.links = change.links;
     if (change.site)

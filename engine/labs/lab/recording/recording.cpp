@@ -1,37 +1,16 @@
 #include "lab/recording/recording.h"
 
+#include "base/file_path.h"
 #include "base/gzip_stream.h"
 #include "base/i18n.h"
-#include "base/text.h"
 #include "host/standard_input.h"
 #include "host/world.h"
 #include "lab/loading/loader.h"
 #include "lab/recording/recording_reader.h"
 
-#include <sstream>
-
 namespace halab::lab {
 
 namespace {
-
-/// Resolves "." and "..": "labs/x/../../conf/a.yml" → "conf/a.yml". Returns std::nullopt if the path escapes its root.
-std::optional<std::string> normalizeRelativePath(const std::string& path)
-{
-    std::vector<std::string> parts;
-    std::istringstream in(path);
-    for (std::string part; std::getline(in, part, '/');) {
-        if (part.empty() || part == ".")
-            continue;
-        if (part != "..") {
-            parts.push_back(part);
-            continue;
-        }
-        if (parts.empty())
-            return std::nullopt;
-        parts.pop_back();
-    }
-    return joined(parts, "/");
-}
 
 Result<Recording> validateRecording(SharedText file)
 {
@@ -100,7 +79,10 @@ Result<Recording> readRecordingFile(const Disk& disk, const std::string& path)
 
 std::optional<std::string> layoutPathOf(const RecordedLab& lab, const std::string& path)
 {
-    return normalizeRelativePath(labFolder(lab) + "/" + path);
+    auto cleaned = cleanFilePath(labFolder(lab) + "/" + path);
+    if (cleaned == ".." || cleaned.starts_with("../"))
+        return std::nullopt;
+    return cleaned;
 }
 
 std::string labFolder(const RecordedLab& lab) { return "labs/" + lab.id; }

@@ -1,5 +1,6 @@
 #include "lab/recording/recording_summary.h"
 
+#include "base/ascii.h"
 #include "host/vocabulary.h"
 #include "lab/recording/recorded_snapshot_builder.h"
 #include "lab/recording/regrader.h"
@@ -20,12 +21,7 @@ constexpr std::size_t momentsPerStepMax = 30;
 /// each. With less time between them, both diagrams would show the same state.
 constexpr auto decisiveMomentGapMin = std::chrono::seconds{1};
 
-std::string capitalizeFirst(std::string text)
-{
-    if (!text.empty() && text.front() >= 'a' && text.front() <= 'z')
-        text.front() = static_cast<char>(text.front() - 'a' + 'A');
-    return text;
-}
+std::string capitalizeFirst(std::string text) { return text.replace(0, 1, upperAscii(text.substr(0, 1))); }
 
 /// The most recent verdict of any check in a step. Holds the verdict's event and the check's title.
 struct LastVerdict {
@@ -86,7 +82,7 @@ private:
         auto& step = m_summary.steps[(next - 1)->step];
         const auto text = storyLine(block, end);
         const bool isRepeatedReminder =
-            block.isReminder && std::ranges::find(step.moments, text, &NarratedMoment::text) != step.moments.end();
+            block.isReminder && std::ranges::contains(step.moments, text, &NarratedMoment::text);
         if ((step.moments.size() < momentsPerStepMax && !isRepeatedReminder) || block.isCommand)
             step.moments.push_back(
                 {.at = block.from, .event = block.event, .text = text, .isCommand = block.isCommand});

@@ -1,7 +1,9 @@
-#include "lab/recording/view_lines.h"
+// Formats and parses the recording line that holds a ViewChange.
 
 #include "cluster/nodes/kinds.h"
 #include "lab/recording/alert_lines.h"
+#include "lab/recording/fields.h"
+#include "lab/recording/lines.h"
 
 #include <algorithm>
 #include <array>
