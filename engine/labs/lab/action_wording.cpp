@@ -7,6 +7,7 @@
 
 #include <algorithm>
 #include <array>
+#include <span>
 #include <utility>
 
 namespace halab::lab {
@@ -240,15 +241,11 @@ private:
     {
         if (TextAction::isOpenArgument(action.arguments.front()))
             return I18n::tr("its card", "what to click");
-        std::string out;
-        for (std::size_t i = 0; i < count; ++i) {
-            const auto name = m_isMarkdown ? "**" + action.arguments[i] + "**" : action.arguments[i];
-            if (i == 0)
-                out = name;
-            else
-                out = formatText(i + 1 < count ? "%1, %2" : I18n::tr("%1 and %2"), {out, name});
-        }
-        return out;
+        std::vector<std::string> shown;
+        shown.reserve(count);
+        for (const auto& name : std::span(action.arguments).first(count))
+            shown.push_back(m_isMarkdown ? "**" + name + "**" : name);
+        return joinInWords(shown);
     }
 
     bool m_isMarkdown;
@@ -393,6 +390,12 @@ std::string findActionProblem(
             return "this lab has no “" + name + "”";
     }
     return {};
+}
+
+std::string joinInWords(const std::vector<std::string>& items)
+{
+    const auto leading = joined(std::span(items).first(items.size() - 1));
+    return items.size() == 1 ? items.front() : formatText(I18n::tr("%1 and %2"), {leading, items.back()});
 }
 
 std::string wordAction(

@@ -45,6 +45,9 @@ bool resolveActionVariables(TextAction& action, const ActionVariableResolver& re
 std::string findActionProblem(
     const TextAction& action, const Exercise& exercise, const std::function<bool(const std::string&)>& isDefined);
 
+/// Returns a list such as "a, b and c". `items` must not be empty.
+std::string joinInWords(const std::vector<std::string>& items);
+
 /// Returns the instruction for `action` in the exercise's `controls`, without a full stop. It starts in lowercase if
 /// `precedingText` ends within a sentence.
 std::string wordAction(const TextAction& action, const Exercise& exercise, TextFormat format = TextFormat::Plain,

@@ -5,6 +5,16 @@
 
 namespace halab::lab {
 
+http::Request makeJsonPost(std::string_view path, std::string body)
+{
+    http::Request request;
+    request.method = "POST";
+    request.path = path;
+    request.headers.add("Content-Type", "application/json");
+    request.body = std::move(body);
+    return request;
+}
+
 http::Request makeSilenceRequest(const NewSilence& silence)
 {
     json::Writer body;
@@ -16,12 +26,7 @@ http::Request makeSilenceRequest(const NewSilence& silence)
     body.endArray();
     body.field("startsAt", formatRfc3339Milli(silence.startsAt)).field("endsAt", formatRfc3339Milli(silence.endsAt));
     body.field("createdBy", silence.createdBy).field("comment", silence.comment).endObject();
-    http::Request request;
-    request.method = "POST";
-    request.path = "/api/v2/silences";
-    request.headers = {{"Content-Type", "application/json"}};
-    request.body = body.take();
-    return request;
+    return makeJsonPost("/api/v2/silences", body.take());
 }
 
 } // namespace halab::lab

@@ -1,6 +1,6 @@
 #pragma once
 
-// Builds the request that creates a silence, for a step's solution and for the terminal.
+// Builds the requests that create silences and alerts, for a step's solution, for replays and for the terminal.
 
 #include "base/time.h"
 #include "host/http/message.h"
@@ -17,6 +17,7 @@ struct NewSilence {
     std::string createdBy, comment;
 };
 
+http::Request makeJsonPost(std::string_view path, std::string body);
 /// Returns the POST to /api/v2/silences.
 http::Request makeSilenceRequest(const NewSilence& silence);
 

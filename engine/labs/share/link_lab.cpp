@@ -7,6 +7,7 @@
 #include "lab/loading/loader.h"
 #include "lab/recording/recorder.h"
 #include "lab/recording/resume_recording.h"
+#include "lab/silence_request.h"
 
 #include <utility>
 
@@ -28,13 +29,9 @@ lab::journal::JournalInput toJournalInput(const drill::ScheduledAction& action)
     constexpr std::chrono::seconds timeout{5};
     if (action.silenceJson.empty())
         return lab::journal::CommandInput{.command = action.command, .by = lab::Actor::Lab};
-    http::Request request;
-    request.method = "POST";
-    request.path = drill::silencesPath;
-    request.headers.add("Content-Type", "application/json");
-    request.body = action.silenceJson;
-    return lab::journal::HttpRequestInput{
-        .node = action.command.node, .request = std::move(request), .timeout = timeout};
+    return lab::journal::HttpRequestInput{.node = action.command.node,
+        .request = lab::makeJsonPost(drill::silencesPath, action.silenceJson),
+        .timeout = timeout};
 }
 
 } // namespace

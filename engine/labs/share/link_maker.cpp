@@ -68,8 +68,8 @@ LinkMaker::LinkMaker(ShareLink draft, std::string labsFolder)
 
 std::optional<Result<CreatedLink>> LinkMaker::advance()
 {
-    if (const auto status = m_player ? Status() : redactAndStartReplay(); !status)
-        return std::unexpected(status.error());
+    if (!m_player)
+        HALAB_TRY(redactAndStartReplay());
     const auto replay = m_player->advance();
     if (!replay)
         return std::nullopt;

@@ -51,8 +51,7 @@ std::optional<Result<LinkReplayResult>> LinkPlayer::advance()
         return std::unexpected(opened.error());
     do {
         const auto hasReachedTarget = replayBatch();
-        if (!hasReachedTarget)
-            return std::unexpected(hasReachedTarget.error());
+        HALAB_TRY(hasReachedTarget);
         if (*hasReachedTarget)
             return restartWithPostponedActions() ? std::nullopt : std::optional(makeResult());
     } while (steadyTime() - sliceStart < timeSlice);

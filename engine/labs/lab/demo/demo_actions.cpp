@@ -1,7 +1,9 @@
 #include "lab/demo/demo_actions.h"
 
+#include "base/append_unique.h"
 #include "base/i18n.h"
 #include "host/vocabulary.h"
+#include "lab/action_wording.h"
 #include "lab/words/event_text.h"
 #include "tracking/event_fields.h"
 
@@ -16,14 +18,6 @@ constexpr std::size_t spokenActionsMax = 4, recordedActionsMax = 100;
 constexpr char nodesMark = '\x1f';
 
 } // namespace
-
-std::string joinInWords(const std::vector<std::string>& items)
-{
-    std::string out = items.front();
-    for (std::size_t i = 1; i + 1 < items.size(); ++i)
-        out += ", " + items[i];
-    return items.size() == 1 ? out : formatText(I18n::tr("%1 and %2"), {out, items.back()});
-}
 
 Event asCompletedCommand(Event event)
 {
@@ -83,8 +77,8 @@ bool DemoActions::add(const Event& event)
     if (m_entries.size() < recordedActionsMax && (m_entries.empty() || m_entries.back().phrase != *phrase))
         m_entries.push_back(
             {.phrase = *phrase, .nodes = {}, .isStop = asCompletedCommand(event).kind == kind::nodeStopped});
-    if (auto& last = m_entries.back(); last.phrase == *phrase && std::ranges::count(last.nodes, event.node) == 0)
-        last.nodes.push_back(event.node);
+    if (auto& last = m_entries.back(); last.phrase == *phrase)
+        appendUnique(last.nodes, event.node);
     return true;
 }
 

@@ -38,9 +38,6 @@ private:
     std::pair<std::string, Time> m_lastLinkChange; ///< A link changes in two directions, with one event for each.
 };
 
-/// Returns a list such as "a, b and c". `items` must not be empty.
-std::string joinInWords(const std::vector<std::string>& items);
-
 /// Returns `event`, except that the beginning of a stop is returned as the stop itself.
 Event asCompletedCommand(Event event);
 

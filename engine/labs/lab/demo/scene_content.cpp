@@ -1,11 +1,11 @@
 #include "lab/demo/scene_content.h"
 
+#include "base/append_unique.h"
 #include "base/i18n.h"
-#include "base/text.h"
 #include "cluster/nodes/faults.h"
 #include "exercise/question.h"
+#include "lab/action_wording.h"
 #include "lab/checks/judge.h"
-#include "lab/demo/demo_actions.h"
 #include "lab/demo/file_excerpts.h"
 #include "lab/words/sentences.h"
 #include "tracking/event_fields.h"
@@ -91,8 +91,7 @@ std::vector<PlannedAction> planSolution(const Step& step, const Evidence& eviden
         if (out.empty() || planned.isOnLink || out.back().phrase != planned.phrase)
             out.push_back({.phrase = planned.phrase, .isOnLink = planned.isOnLink});
         for (const auto& target : planned.targets)
-            if (std::ranges::count(out.back().targets, target) == 0)
-                out.back().targets.push_back(target);
+            appendUnique(out.back().targets, target);
     }
     return out;
 }

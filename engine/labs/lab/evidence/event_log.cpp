@@ -18,10 +18,7 @@ std::size_t limitOf(std::string_view name)
 
 void EventLog::add(const Event& event)
 {
-    auto found = m_byKind.find(event.kind);
-    if (found == m_byKind.end())
-        found = m_byKind.emplace(event.kind, Kind{}).first;
-    Kind& kind = found->second;
+    Kind& kind = m_byKind[event.kind];
     const std::size_t bytes = event.bytes();
     kind.events.push_back(event);
     kind.bytes += bytes;

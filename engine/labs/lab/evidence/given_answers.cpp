@@ -1,5 +1,6 @@
 #include "lab/evidence/given_answers.h"
 
+#include "base/append_unique.h"
 #include "base/gotext.h"
 #include "host/vocabulary.h"
 #include "tracking/event_fields.h"
@@ -31,9 +32,7 @@ GivenAnswers givenAnswers(const Question& question, const Evidence& evidence)
         out.last = value;
         out.isLastRight = isRightAnswer(question, value, evidence);
         out.lastAnsweredAt = event.at;
-        auto& answers = out.isLastRight ? out.right : out.wrong;
-        if (std::ranges::find(answers, value) == answers.end())
-            answers.push_back(value);
+        appendUnique(out.isLastRight ? out.right : out.wrong, value);
     }
     return out;
 }

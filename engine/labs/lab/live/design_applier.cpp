@@ -28,7 +28,7 @@ Status DesignApplier::checkSite(const Site& site, const std::vector<NodeSpec>& n
             return std::ranges::count(layout.machines, zone.name, &MachineSpec::zone);
         };
         if ((zone.isOff || zone.isCutOff) &&
-            (std::ranges::find(site.zones, zone.name) == site.zones.end() ||
+            (!std::ranges::contains(site.zones, zone.name) ||
                 countMachinesInZone(site) != countMachinesInZone(m_exercise.site)))
             return reject(zone.name);
     }

@@ -6,6 +6,7 @@
 #include "lab/recording/recording.h"
 #include "lab/runner/drill_action_runner.h"
 #include "lab/session.h"
+#include "lab/silence_request.h"
 
 #include <algorithm>
 #include <memory>
@@ -49,8 +50,7 @@ public:
     std::optional<Result<std::string>> advance()
     {
         if (!m_session) {
-            if (const Status opened = openSession(); !opened)
-                return std::unexpected(opened.error());
+            HALAB_TRY(openSession());
             return std::nullopt;
         }
         const Duration now = m_session->world().now() - m_session->startedAt();
@@ -81,13 +81,8 @@ private:
     {
         if (action.silenceJson.empty())
             return (void)m_session->perform(action.command, Actor::Lab); // errors are ignored, as in the drill
-        http::Request request;
-        request.method = "POST";
-        request.path = drill::silencesPath;
-        request.headers.add("Content-Type", "application/json");
-        request.body = action.silenceJson;
-        m_session->request(action.command.node, std::move(request), simulatedTimePerStep,
-            [](const Result<http::Response>& /*response*/) {});
+        m_session->request(action.command.node, makeJsonPost(drill::silencesPath, action.silenceJson),
+            simulatedTimePerStep, [](const Result<http::Response>& /*response*/) {});
     }
 
     std::vector<drill::ScheduledAction> m_actions;

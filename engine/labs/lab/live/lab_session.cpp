@@ -53,7 +53,7 @@ bool isNoise(const std::string& name)
 {
     static const std::array<std::string_view, 6> noise{
         kind::gossipSend, kind::gossipReceive, kind::scrapeOk, kind::log, kind::checkChanged, kind::labPace};
-    return std::find(noise.begin(), noise.end(), name) != noise.end();
+    return std::ranges::contains(noise, name);
 }
 
 /// Enough for a class in which nobody has what the neighbour has.
@@ -91,10 +91,10 @@ Result<std::unique_ptr<World>> makeWorld(const SessionOptions& options)
         ErrorKind::InvalidInput, "unknown runtime “" + options.runtime + "”; use loopback, simulated or binaries");
 }
 
-void markWrongPorts(Snapshot& out, const GuideView& guide)
+void markWrongPorts(Snapshot& out)
 {
     for (auto& link : out.links)
-        if (link.wrongPort != 0 && !guide.awaitsDiagnosis())
+        if (link.wrongPort != 0 && !out.guide.awaitsDiagnosis())
             link.deadEnd = formatText(I18n::tr("wrong port %1"), {std::to_string(link.wrongPort)});
 }
 
@@ -389,7 +389,7 @@ void LabSession::judge()
         m_isShown = true;
         picture.guide = m_runner->view();
         m_isShown = false;
-        session_detail::markWrongPorts(picture, picture.guide);
+        session_detail::markWrongPorts(picture);
         return std::make_shared<const Snapshot>(std::move(picture));
     });
     if (m_runner->currentStep() != step && canStop() && m_stops->shouldPauseBeforeStep())
@@ -459,7 +459,6 @@ Snapshot LabSession::fullSnapshot()
     out.speed = speed();
     out.actualSpeed = out.speed > m_world->speed() ? out.speed : m_pace.effectiveSpeed();
     out.manualAlerts = m_fired->view();
-    out.error = m_error;
     m_isShown = true;
     out.guide = m_runner->view();
     out.pause = m_stops->lastPause();
@@ -481,7 +480,7 @@ Snapshot LabSession::fullSnapshot()
             fault.proofCommand = m_view->withPublishedAddresses(std::move(fault.proofCommand));
         out.guide.incident->report = std::make_shared<const IncidentReport>(std::move(report));
     }
-    session_detail::markWrongPorts(out, out.guide);
+    session_detail::markWrongPorts(out);
     out.scenes = m_demo ? m_demo->scenes(out.guide) : nullptr;
     out.hasHiddenFaults = !m_exercise.setup.empty() && !out.guide.finished;
     return out;
@@ -543,8 +542,8 @@ bool LabSession::isGuest(const std::string& address) const
     const auto names = m_world->hostNames();
     const auto ip = IpAddress::parse(std::string_view(address).substr(0, address.rfind(':')));
     return !address.empty() && !m_fleet->isFormerAddress(address) &&
-        std::none_of(names.begin(), names.end(),
-            [&](const std::string& name) { return ip && *ip == m_world->host(name)->network().ownAddress(); });
+        std::ranges::none_of(
+            names, [&](const std::string& name) { return ip && *ip == m_world->host(name)->network().ownAddress(); });
 }
 
 /// Which Alertmanager has this place in the cluster, by its own word.
@@ -680,8 +679,6 @@ void LabSession::beginRound(const std::string& name, const std::string& title)
     m_student->trace().record(kind::roundStarted, {{"round", name}, {"title", title}});
     judge();
 }
-
-Status LabSession::skipStep() { return m_runner->skipStep(); }
 
 Result<std::string> LabSession::redesign(const DesignEdit& change, Actor by)
 {

@@ -61,7 +61,7 @@ public:
     bool isSolving() const override { return m_autopilot->isSolving(); }
     bool isResuming() const override { return !m_autopilot->resumer().isFinished(); }
     std::string solveError() const override { return m_autopilot->solveError(); }
-    Status skipStep() override;
+    Status skipStep() override { return m_runner->skipStep(); }
     NodeSettings settings(const std::string& node) const override { return m_editor->settings(node); }
     std::vector<std::pair<std::string, std::string>> configuration(const std::string& node) const override;
     Result<std::string> redesign(const DesignEdit& change, Actor by) override;
@@ -133,7 +133,6 @@ private:
     Time m_startedAt = zeroTime;
     /// When the initial fast-forward ends if the lab is still not ready. std::nullopt outside that fast-forward.
     std::optional<Time> m_warmUpDeadline;
-    std::string m_error;
 
     std::unique_ptr<Poller> m_poller;
     std::unique_ptr<Fleet> m_fleet;

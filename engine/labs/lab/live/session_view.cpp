@@ -6,7 +6,7 @@
 #include "base/clock_text.h"
 #include "base/durations.h"
 #include "base/i18n.h"
-#include "base/rfc3339.h"
+#include "base/text.h"
 #include "cluster/nodes/kinds.h"
 #include "cluster/nodes/kubernetes/controller.h"
 #include "cluster/nodes/live_addresses.h"
@@ -21,7 +21,6 @@
 #include "tracking/event_fields.h"
 
 #include <algorithm>
-#include <cmath>
 #include <iterator>
 #include <map>
 #include <ranges>
@@ -174,8 +173,7 @@ bool hasPassedDiagnosis(const Exercise& exercise, const EventLog& events)
 
 bool servesTls(const NodeSpec& node)
 {
-    return std::ranges::any_of(
-        node.files, [](const auto& file) { return file.second.find("tls_server_config") != std::string::npos; });
+    return std::ranges::any_of(node.files, [](const auto& file) { return file.second.contains("tls_server_config"); });
 }
 
 } // namespace
@@ -348,16 +346,12 @@ std::string SessionView::withPublishedAddresses(std::string command) const
         return command;
     for (const auto& port : m_world.ports()) {
         const auto* spec = m_exercise.node(port.host);
-        const auto requested =
-            spec ? spec->publish.find(port.port) : std::map<std::uint16_t, std::uint16_t>::const_iterator{};
-        if (!spec || requested == spec->publish.end() || requested->second == port.published)
+        if (!spec || !spec->publish.contains(port.port) || spec->publish.at(port.port) == port.published)
             continue;
-        const auto defaultAddress = "127.0.0.1:" + std::to_string(requested->second);
+        const auto defaultAddress = "127.0.0.1:" + std::to_string(spec->publish.at(port.port));
         const auto actualAddress =
             port.published != 0 ? "127.0.0.1:" + std::to_string(port.published) : port.actual.toString();
-        for (auto at = command.find(defaultAddress); at != std::string::npos;
-             at = command.find(defaultAddress, at + actualAddress.size()))
-            command.replace(at, defaultAddress.size(), actualAddress);
+        replaceAll(command, defaultAddress, actualAddress);
     }
     return command;
 }
@@ -452,7 +446,7 @@ void SessionView::fillAlertmanagerView(const Fleet::NodeSlot& slot, NodeView& ou
         std::set<std::string> members; // By address: a restarted peer has two names until the old one is declared dead.
         for (std::size_t i = 0; i < cluster["peers"].size(); ++i)
             if (const std::string address{cluster["peers"].at(i)["address"].text()};
-                !isGuest(address) && !m_fleet.isFormerAddress(address))
+                !m_evidence.isGuest(address) && !m_fleet.isFormerAddress(address))
                 members.insert(address);
         out.members = static_cast<int>(members.size());
         out.clusterReady = cluster["status"].text() == "ready";
@@ -527,11 +521,9 @@ void SessionView::addGuests(Snapshot& out) const
         const auto* peers = status ? &status->json["cluster"]["peers"] : nullptr;
         for (std::size_t p = 0; peers && p < peers->size(); ++p) {
             const std::string address{peers->at(p)["address"].text()};
-            if (!isGuest(address))
+            if (!m_evidence.isGuest(address))
                 continue;
-            const auto known =
-                std::any_of(out.nodes.begin(), out.nodes.end(), [&](const NodeView& n) { return n.name == address; });
-            if (!known) {
+            if (!std::ranges::contains(out.nodes, address, &NodeView::name)) {
                 auto& guest = out.nodes.emplace_back();
                 guest.name = address;
                 guest.kind = NodeKind::Alertmanager;

@@ -53,8 +53,6 @@ public:
 
 private:
     bool isSimulated() const { return m_world.kind() == "simulated"; }
-    /// Returns true if `address` belongs to a gossip peer that is not a node of the lab.
-    bool isGuest(const std::string& address) const { return m_evidence.isGuest(address); }
     void rebuildLinksFrom(const std::string& node);
     void fillLinkFaults(LinkView& link) const;
     void markUnpeeredLinks(Snapshot& out) const;

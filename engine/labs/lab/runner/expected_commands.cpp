@@ -61,7 +61,7 @@ bool actionProducesEvent(const Action& action, const Event& event, const Evidenc
             (fault->targetsMachineOrZone() ? performed.machineOrZone == action.command.machineOrZone
                                            : wasNamed(performed.node, action.command.node, event, evidence));
     }
-    if (!fault || std::ranges::find(fault->eventKinds, event.kind) == fault->eventKinds.end())
+    if (!fault || !std::ranges::contains(fault->eventKinds, event.kind))
         return false;
     if (fault->targetsMachineOrZone())
         return isOnMachineOrZone(event, *fault, action.command.machineOrZone, evidence);
@@ -148,8 +148,7 @@ bool undoesCommand(const Event& event, const Event& earlier)
         return (earlier.kind == kind::silenceCreated || earlier.kind == kind::silenceMerged) &&
             field::id.isEqualIn(event, earlier);
     const auto ends = endedBy.find(earlier.kind);
-    return ends != endedBy.end() && event.node == earlier.node &&
-        std::ranges::find(ends->second, event.kind) != ends->second.end();
+    return ends != endedBy.end() && event.node == earlier.node && std::ranges::contains(ends->second, event.kind);
 }
 
 } // namespace halab::lab

@@ -3,6 +3,7 @@
 #include "base/json.h"
 #include "base/rfc3339.h"
 #include "cluster/nodes/fleet.h"
+#include "lab/silence_request.h"
 #include "prometheus/server.h"
 
 #include <algorithm>
@@ -19,9 +20,7 @@ constexpr auto postTimeout = std::chrono::seconds{10};
 Time alertEndsAt(const PostedAlert& alert, Time begin, Time now)
 {
     const auto realEnd = alert.duration > Duration::zero() ? begin + alert.duration : Time::max();
-    const auto validUntil =
-        alert.resendInterval > Duration::zero() && now < realEnd ? now + 4 * alert.resendInterval : realEnd;
-    return alert.resendInterval > Duration::zero() ? validUntil : realEnd;
+    return alert.resendInterval > Duration::zero() && now < realEnd ? now + 4 * alert.resendInterval : realEnd;
 }
 
 std::string alertRequestBody(const PostedAlert& alert, Time begin, Time now)
@@ -137,13 +136,8 @@ void PostedAlerts::send(const PostedAlert& alert, const std::string& body, std::
     };
     const auto pending = std::make_shared<PendingPosts>(PendingPosts{alert.nodes.size(), std::move(done)});
     for (const auto& node : alert.nodes) {
-        http::Request request;
-        request.method = "POST";
-        request.path = "/api/v2/alerts";
-        request.headers = {{"Content-Type", "application/json"}};
-        request.body = body;
-        m_session.request(
-            node, std::move(request), postTimeout, [pending, node](const Result<http::Response>& response) {
+        m_session.request(node, makeJsonPost("/api/v2/alerts", body), postTimeout,
+            [pending, node](const Result<http::Response>& response) {
                 if (!pending->done)
                     return;
                 if (!response)

@@ -146,13 +146,11 @@ void Runner::updateReady()
 {
     // All at once, now; the windows only tell when it takes too long.
     bool all = m_exercise.isCluster() ? whoStarts().empty() : true;
-    m_readyLate = false;
     for (auto& judge : m_readyJudges) {
         judge.reset();
         judge.update({.set = true, .event = 0, .at = m_begin}, 0, m_evidence);
         const auto found = judge.check().predicate->evaluate({}, m_evidence);
         all = all && found.truth == Truth::True;
-        m_readyLate = m_readyLate || (found.truth != Truth::True && judge.verdict() == ExerciseVerdict::Fail);
     }
     m_isSettled = all;
 }

@@ -191,7 +191,7 @@ private:
     Narrator m_narrator;
     const Narration* m_said = nullptr; ///< to the newest event
     bool m_isSettled = false; ///< all that has to be ready was so at once
-    bool m_ready = false, m_finished = false, m_readyLate = false;
+    bool m_ready = false, m_finished = false;
     EventId m_readyEvent = 0, m_newest = 0;
     Time m_begin = zeroTime;
     int m_current = -1, m_hintCost = 0;

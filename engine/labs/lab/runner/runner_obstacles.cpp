@@ -42,9 +42,8 @@ std::vector<Obstacle> Runner::missedNodes() const
     }
     std::vector<Obstacle> out;
     for (const auto& node : downNodes) {
-        if (std::ranges::any_of(out, [&](const Obstacle& obstacle) { return obstacle.node == node; }))
-            continue;
-        out.push_back(nodeDownObstacle(node, m_evidence));
+        if (!std::ranges::contains(out, node, &Obstacle::node))
+            out.push_back(nodeDownObstacle(node, m_evidence));
     }
     return out;
 }

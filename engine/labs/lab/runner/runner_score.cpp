@@ -15,17 +15,14 @@ bool Runner::hasFailed() const
 {
     if (m_current < 0)
         return false;
-    const auto& judges = m_steps[static_cast<std::size_t>(m_current)].attempt.judges();
-    return std::any_of(
-        judges.begin(), judges.end(), [](const Judge& j) { return j.verdict() == ExerciseVerdict::Fail; });
+    return std::ranges::contains(judgesOf(static_cast<std::size_t>(m_current)), ExerciseVerdict::Fail, &Judge::verdict);
 }
 
 bool Runner::isDoubtful() const
 {
     if (m_current < 0)
         return false;
-    const auto& judges = m_steps[static_cast<std::size_t>(m_current)].attempt.judges();
-    return std::any_of(judges.begin(), judges.end(), [](const Judge& j) { return j.isDoubtful(); });
+    return std::ranges::any_of(judgesOf(static_cast<std::size_t>(m_current)), &Judge::isDoubtful);
 }
 
 ExerciseVerdict Runner::worst() const

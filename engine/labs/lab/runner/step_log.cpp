@@ -1,7 +1,10 @@
 #include "lab/runner/step_log.h"
 
+#include "base/append_unique.h"
+#include "base/ascii.h"
 #include "base/i18n.h"
 #include "host/vocabulary.h"
+#include "lab/action_wording.h"
 #include "lab/words/event_text.h"
 #include "tracking/event_fields.h"
 
@@ -15,9 +18,8 @@ namespace {
 /// Capitalizes `command` and adds a full stop. A leading node name is not capitalized.
 std::string commandAsSentence(std::string command, const std::string& node)
 {
-    if (!command.empty() && command.front() >= 'a' && command.front() <= 'z' &&
-        (node.empty() || !command.starts_with(node)))
-        command.front() = static_cast<char>(command.front() - 'a' + 'A');
+    if (!command.empty() && (node.empty() || !command.starts_with(node)))
+        command.replace(0, 1, upperAscii(command.substr(0, 1)));
     return command + ".";
 }
 
@@ -59,19 +61,15 @@ void StepLog::onEvent(const Event& event, int solvedStep, bool isSolving)
 void StepLog::onSecretEvent(const Event& event)
 {
     const auto command = formatEventAsCommand(event);
-    if (command && m_secretCommands.size() < entriesMax &&
-        std::ranges::find(m_secretCommands, *command) == m_secretCommands.end())
-        m_secretCommands.push_back(*command);
+    if (command && m_secretCommands.size() < entriesMax)
+        appendUnique(m_secretCommands, *command);
 }
 
 std::string StepLog::secretsText() const
 {
-    std::string out;
-    for (const auto& command : m_secretCommands)
-        out = out.empty()                          ? command
-            : &command == &m_secretCommands.back() ? formatText(I18n::tr("%1 and %2"), {out, command})
-                                                   : out + ", " + command;
-    return out.empty() ? out : formatText(I18n::tr("Before you began, the lab had %1."), {out});
+    if (m_secretCommands.empty())
+        return {};
+    return formatText(I18n::tr("Before you began, the lab had %1."), {joinInWords(m_secretCommands)});
 }
 
 void StepLog::onFeedback(

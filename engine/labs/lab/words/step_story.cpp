@@ -275,8 +275,7 @@ void StoryBuilder::appendEventOnce(const Event& event)
     if (field::why(event) == why::noneKnownYet)
         return; // normal just after each start and reload
     const auto text = formatEventBrief(event);
-    const auto isOfNode = [&](const StoryBlock& block) { return block.node == event.node; };
-    const auto last = std::ranges::find_if(m_blocks | std::views::reverse, isOfNode);
+    const auto last = std::ranges::find(m_blocks | std::views::reverse, event.node, &StoryBlock::node);
     if (last == m_blocks.rend() || last->text != text || !isInCurrentStep(*last))
         appendEvent(event);
 }
