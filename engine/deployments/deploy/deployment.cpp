@@ -66,8 +66,7 @@ bool Deployment::mayResolveExternally(std::string_view site, std::string_view na
             lastNonDigit != std::string_view::npos && lastNonDigit + 1 < label.size() && label[lastNonDigit] == '-';
         return label.find('.') == std::string_view::npos && (isNumbered || !domain.coversOnlyPodNames);
     };
-    return std::ranges::find(sitesWithExternalNames, site) != sitesWithExternalNames.end() &&
-        std::ranges::none_of(knownDomains, isCoveredBy);
+    return std::ranges::contains(sitesWithExternalNames, site) && std::ranges::none_of(knownDomains, isCoveredBy);
 }
 
 bool Deployment::isExport() const

@@ -1,5 +1,6 @@
 // Parses YAML documents from files and from strings inside other documents, preserving their source locations.
 
+#include "base/edit/annotated_line.h"
 #include "base/utf8.h"
 #include "deploy/sources/source.h"
 #include "redact/messages.h"
@@ -51,11 +52,6 @@ std::string_view suffixFromColumn(std::string_view line, int column)
     return line;
 }
 
-int leadingSpaceCount(std::string_view line)
-{
-    return static_cast<int>(std::min(line.find_first_not_of(' '), line.size()));
-}
-
 /// Returns true for the header of a literal block, which may have an anchor and a tag: "&rules !!str |-".
 bool isLiteralBlockHeader(std::string_view header)
 {
@@ -72,7 +68,7 @@ int blockIndentOf(std::string_view outer, std::string_view text)
     while (!text.empty() && !outer.empty()) {
         const auto inner = text.substr(0, text.find('\n'));
         if (inner.find_first_not_of(' ') != std::string_view::npos)
-            return std::max(0, leadingSpaceCount(outer) - leadingSpaceCount(inner));
+            return std::max(0, int(edit::indentOf(outer)) - int(edit::indentOf(inner)));
         text.remove_prefix(std::min(inner.size() + 1, text.size()));
         outer.remove_prefix(std::min(outer.find('\n'), outer.size() - 1) + 1);
     }
@@ -83,6 +79,8 @@ bool isDocumentSeparator(std::string_view line)
 {
     return line.starts_with("---") && (line.size() == 3 || line[3] == ' ' || line[3] == '\t');
 }
+
+} // namespace
 
 std::vector<SourceDocument> splitDocuments(const std::string& text, const std::string& name)
 {
@@ -108,7 +106,12 @@ std::vector<SourceDocument> splitDocuments(const std::string& text, const std::s
     return out;
 }
 
-} // namespace
+ServerFile unknownFile(std::string path, const SourceLocation& location)
+{
+    return {.path = std::move(path),
+        .document = {.text = {}, .location = location, .root = nullptr, .known = false},
+        .mountLocation = location};
+}
 
 SourceDocument makeDocument(std::string text, SourceLocation location, int indent)
 {

@@ -14,62 +14,35 @@ namespace halab::deploy {
 
 namespace {
 
-/// Collects a note (Gap) for each unknown aspect of a server. Skips an aspect if the server already has a more specific
-/// note about it.
-class ServerGapCollector {
-public:
-    explicit ServerGapCollector(const DeployedServer& server)
-        : m_server(server)
-        , m_gaps(server.gaps)
-    {
+/// Adds a gap to `gaps` if the value of `flag` is assumed or unknown.
+void addGapIfUncertain(const DeployedServer& server, const ServerFlag& flag, std::vector<Gap>& gaps)
+{
+    const SourceValue& text = flag.value;
+    if (text.origin() < ValueOrigin::Assumed)
+        return;
+    const auto existing = std::ranges::find_if(gaps, [&](const Gap& gap) {
+        return gap.aspect == ServerAspect::Flags && gap.location == text.location &&
+            (gap.key == flag.name || (gap.key.empty() && server.areFlagsKnown));
+    });
+    if (existing != gaps.end()) {
+        existing->key = flag.name;
+        return;
     }
-
-    void addUnlessKnown(bool isKnown, ServerAspect aspect, const SourceLocation& location, std::string text)
-    {
-        const auto coversAspect = [&](const Gap& gap) { return gap.aspect == aspect && gap.key.empty(); };
-        if (!isKnown && std::ranges::none_of(m_server.gaps, coversAspect))
-            m_gaps.push_back(
-                {.reason = Gap::Reason::Unknown, .aspect = aspect, .location = location, .text = std::move(text)});
-    }
-
-    /// Records missing information (a Gap) if the value `text` is assumed or unknown. `displayName` names the setting
-    /// in the message, for example "--cluster.peer".
-    void addIfValueUncertain(
-        const SourceValue& text, ServerAspect aspect, const std::string& key, const std::string& displayName)
-    {
-        if (text.origin() < ValueOrigin::Assumed)
-            return;
-        const auto existing = std::ranges::find_if(m_gaps, [&](const Gap& gap) {
-            return gap.aspect == aspect && gap.location == text.location &&
-                (gap.key == key || (gap.key.empty() && m_server.areFlagsKnown));
-        });
-        if (existing != m_gaps.end()) {
-            existing->key = key;
-            return;
-        }
-        m_gaps.push_back({.reason = text.known ? Gap::Reason::Assumed : Gap::Reason::Unknown,
-            .aspect = aspect,
-            .location = text.location,
-            .text = formatText(
-                text.known ? I18n::tr("The value of %1 is assumed.") : I18n::tr("The value of %1 is not known."),
-                {displayName}),
-            .key = key});
-    }
-
-    std::vector<Gap> gaps() && { return std::move(m_gaps); }
-
-private:
-    const DeployedServer& m_server;
-    std::vector<Gap> m_gaps;
-};
+    gaps.push_back({.reason = text.known ? Gap::Reason::Assumed : Gap::Reason::Unknown,
+        .aspect = ServerAspect::Flags,
+        .location = text.location,
+        .text =
+            formatText(text.known ? I18n::tr("The value of %1 is assumed.") : I18n::tr("The value of %1 is not known."),
+                {"--" + flag.name}),
+        .key = flag.name});
+}
 
 /// Returns true for a flag value such as "$(POD_IP):9094". Such a value is not reported as unknown, because the address
 /// changes at every start anyway and the port is known.
 bool isPodIpAddressFlag(const ServerFlag& flag)
 {
     const std::string& value = flag.value.value;
-    return flag.name.ends_with("-address") && value.find("$(") != std::string::npos &&
-        value.rfind(':') != std::string::npos &&
+    return flag.name.ends_with("-address") && value.contains("$(") && value.rfind(':') != std::string::npos &&
         value.find_first_not_of("0123456789", value.rfind(':') + 1) == std::string::npos;
 }
 
@@ -77,25 +50,32 @@ bool isPodIpAddressFlag(const ServerFlag& flag)
 
 std::vector<Gap> gapsOf(const Deployment& deployment, const DeployedServer& server)
 {
-    ServerGapCollector collector(server);
-    collector.addUnlessKnown(
-        server.areFlagsKnown, ServerAspect::Flags, server.location, I18n::tr("Not all flags are known."));
+    std::vector<Gap> out = server.gaps;
+    // Skips an aspect if the server already has a more specific gap about it.
+    const auto addUnlessKnown = [&](bool isKnown, ServerAspect aspect, const SourceLocation& location,
+                                    std::string text) {
+        const auto coversAspect = [&](const Gap& gap) { return gap.aspect == aspect && gap.key.empty(); };
+        if (!isKnown && std::ranges::none_of(server.gaps, coversAspect))
+            out.push_back(
+                {.reason = Gap::Reason::Unknown, .aspect = aspect, .location = location, .text = std::move(text)});
+    };
+    addUnlessKnown(server.areFlagsKnown, ServerAspect::Flags, server.location, I18n::tr("Not all flags are known."));
     for (const ServerFlag& flag : server.flags)
         if (!isPodIpAddressFlag(flag))
-            collector.addIfValueUncertain(flag.value, ServerAspect::Flags, flag.name, "--" + flag.name);
-    collector.addUnlessKnown(server.prometheus.has_value() || server.alertmanager.has_value(),
-        ServerAspect::Configuration, server.location, I18n::tr("The configuration was not read."));
+            addGapIfUncertain(server, flag, out);
+    addUnlessKnown(server.prometheus.has_value() || server.alertmanager.has_value(), ServerAspect::Configuration,
+        server.location, I18n::tr("The configuration was not read."));
     if (const auto& setup = server.prometheus) {
-        collector.addUnlessKnown(
+        addUnlessKnown(
             setup->areRulesKnown, ServerAspect::Rules, setup->location, I18n::tr("Not all rule files were read."));
-        collector.addUnlessKnown(
+        addUnlessKnown(
             setup->areJobsKnown, ServerAspect::Jobs, setup->location, I18n::tr("Not all scrape jobs were read."));
     }
     for (const WorkloadResource& resource : deployment.resources)
         if (resource.name == server.resource && resource.site == server.site)
-            collector.addUnlessKnown(resource.replicas.has_value(), ServerAspect::Replicas, resource.location,
+            addUnlessKnown(resource.replicas.has_value(), ServerAspect::Replicas, resource.location,
                 I18n::tr("The number of replicas is not known."));
-    return std::move(collector).gaps();
+    return out;
 }
 
 std::vector<GapWithServers> gapsOf(const Deployment& deployment)

@@ -73,9 +73,7 @@ InputFiles collectOtherHalf(const Disk& disk, const std::string& file)
     for (const std::string& path :
         listMatchingEntries(disk, folderOf(file), ownMachine.empty() ? secondHalf : anyYaml)) {
         const std::string other = path == file ? "" : readCandidate(disk, path);
-        const auto isCompose = [](const std::string& yaml) {
-            return ("\n" + yaml).find("\nservices:") != std::string::npos;
-        };
+        const auto isCompose = [](const std::string& yaml) { return ("\n" + yaml).contains("\nservices:"); };
         if (isCompose(text) && isCompose(other) &&
             (mentionsAddress(text, readOtherMachine(path, other)) || mentionsAddress(other, ownMachine)))
             paths.push_back(path);

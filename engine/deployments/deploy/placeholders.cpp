@@ -56,8 +56,7 @@ std::optional<ServerAspect> hiddenWorkloadAspect(const YamlKeyPath& path)
     const std::string_view parentKey = path.size() < 2 ? "" : path[path.size() - 2];
     if (environment.matches(lastKey) || (lastKey == "name" && parentKey == "env"))
         return ServerAspect::Environment;
-    const bool isPodLabel =
-        std::ranges::find(path, "template") != path.end() && (lastKey == "labels" || parentKey == "labels");
+    const bool isPodLabel = std::ranges::contains(path, "template") && (lastKey == "labels" || parentKey == "labels");
     const bool isSelector = lastKey == "matchLabels" || parentKey == "matchLabels" || parentKey == "selector";
     if (network.matches(lastKey) || isPodLabel || isSelector ||
         (lastKey == "name" && (parentKey == "metadata" || parentKey == "ports")) ||

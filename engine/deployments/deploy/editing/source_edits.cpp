@@ -55,9 +55,8 @@ std::pair<std::size_t, std::size_t> findFlagInLine(const std::string& line, cons
 /// Returns false if `argument` has a character that could mean something in YAML, in a shell or in a unit.
 bool isHarmlessArgument(const std::string& argument)
 {
-    return std::ranges::all_of(argument, [](unsigned char c) {
-        return std::isalnum(c) != 0 || std::string_view("-_.:/=[]").find(char(c)) != std::string::npos;
-    });
+    return std::ranges::all_of(argument,
+        [](unsigned char c) { return std::isalnum(c) != 0 || std::string_view("-_.:/=[]").contains(char(c)); });
 }
 
 std::optional<WrittenFlag> findWrittenFlag(edit::FileTexts& texts, const ServerFlag& flag)

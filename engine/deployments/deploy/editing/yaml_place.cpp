@@ -13,13 +13,6 @@ namespace halab::deploy {
 
 namespace {
 
-std::vector<SourceDocument> splitIntoDocuments(const std::string& text, const std::string& file)
-{
-    DeploymentInput input;
-    input.files[file] = text;
-    return documentsOf(input, file);
-}
-
 bool isLiteralBlock(const yaml::Node& node, const SourceDocument& embedded)
 {
     return embedded.location.line == node.line + 1 && embedded.root;
@@ -114,7 +107,7 @@ std::unexpected<Error> refuseToChange(const std::string& file)
 
 std::optional<YamlPlace> findPlace(const std::string& text, const SourceLocation& location)
 {
-    const auto documents = splitIntoDocuments(text, location.file);
+    const auto documents = splitDocuments(text, location.file);
     for (std::size_t i = 0; i < documents.size(); ++i)
         if (documents[i].root)
             if (auto found =
@@ -125,7 +118,7 @@ std::optional<YamlPlace> findPlace(const std::string& text, const SourceLocation
 
 Result<std::string> editDocumentOf(const std::string& text, const YamlPlace& place, const YamlChange& change)
 {
-    const auto documents = splitIntoDocuments(text, place.file);
+    const auto documents = splitDocuments(text, place.file);
     if (place.document >= documents.size())
         return refuseToChange(place.file);
     const auto edited = editInnermost(documents[place.document], place.blocks, change);

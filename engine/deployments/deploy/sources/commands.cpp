@@ -16,8 +16,7 @@ std::vector<shell::ShellCommand> findScriptCommands(const DeploymentInput& input
         auto& words = command.words;
         words.front().value.erase(0, words.front().value.starts_with('@') ? 1 : 0); // make's no-echo prefix
         words.erase(words.begin(), std::ranges::find_if(words, [](const SourceValue& word) {
-            return word.value != "sudo" && word.value != "exec" && word.value != "env" &&
-                word.value.find('=') == std::string::npos;
+            return word.value != "sudo" && word.value != "exec" && word.value != "env" && !word.value.contains('=');
         }));
         if (!words.empty() && fileNameOf(words.front().value).starts_with(program))
             out.push_back(std::move(command));
@@ -50,8 +49,7 @@ std::vector<SourceValue> optionValues(const shell::ShellCommand& command, std::i
 std::string findFileUpwards(const DeploymentInput& input, std::string folder, const std::string& path)
 {
     for (;; folder = folderOf(folder)) {
-        auto name = path.starts_with(shell::workingDirectoryMarker) ? shell::stripDirectoryMarker(path)
-                                                                    : resolvePath(folder, path);
+        auto name = shell::resolveCommandPath(folder, path);
         if (input.files.contains(name))
             return name;
         if (folder.empty() || folder == "/")

@@ -75,9 +75,7 @@ private:
     /// weak evidence, because it is often left over from a copied file.
     void detectSwarmMode()
     {
-        const auto usesTasksName = [](const SourceValue& word) {
-            return word.value.find("tasks.") != std::string::npos;
-        };
+        const auto usesTasksName = [](const SourceValue& word) { return word.value.contains("tasks."); };
         bool isCertain = m_project.isInSwarm == Tristate::Yes, isLikely = false;
         bool hasComposeOnlyKeys = false;
         for (const auto& [name, network] : m_topLevel.networks)
@@ -85,8 +83,7 @@ private:
         for (const ComposeService& service : m_services) {
             isCertain = isCertain || (service.command && std::ranges::any_of(*service.command, usesTasksName));
             const auto file = fileNameOf(service.location.file);
-            const bool hasSwarmFileName =
-                file.find("stack") != std::string_view::npos || file.find("swarm") != std::string_view::npos;
+            const bool hasSwarmFileName = file.contains("stack") || file.contains("swarm");
             isLikely = isLikely || service.isInSwarm == Tristate::Yes || (service.isGlobal && hasSwarmFileName);
             hasComposeOnlyKeys = hasComposeOnlyKeys || !service.containerName.empty() || !service.dockerfile.empty();
         }
@@ -125,8 +122,7 @@ private:
             addGap(I18n::tr("Some servers share no network. In a simulation they would reach each other."));
         const auto isInternal = [&](const std::string& name) {
             const auto found = m_topLevel.networks.find(name);
-            return found != m_topLevel.networks.end() &&
-                scalarOf(memberOf(found->second.node, "internal"), {}).value == "true";
+            return found != m_topLevel.networks.end() && memberText(found->second.node, "internal") == "true";
         };
         if (detectServerKind(service.image.value, {}) == ServerKind::Alertmanager &&
             std::ranges::all_of(networks, isInternal))
@@ -200,10 +196,7 @@ private:
     std::vector<const DockerNetwork*> networksOf(const ComposeService& service)
     {
         std::vector<const DockerNetwork*> out;
-        auto names = service.networks;
-        if (names.empty())
-            names["default"];
-        for (const auto& [name, aliases] : names) {
+        for (const std::string& name : networkNamesOf(service)) {
             const auto found = m_topLevel.networks.find(name);
             const auto* node = found == m_topLevel.networks.end() ? nullptr : found->second.node;
             const auto* external = memberOf(node, "external");
@@ -263,15 +256,10 @@ private:
             return other.image.value.find("alertmanager") != std::string::npos;
         };
         const auto hasSameNetworks = [&](const ComposeService& other) {
-            return !isAlertmanager(other) ||
-                std::ranges::equal(other.networks, service.networks, {}, networkName, networkName);
+            return !isAlertmanager(other) || networkNamesOf(other) == networkNamesOf(service);
         };
         return isAlertmanager(service) && service.networks.size() > 1 &&
             std::ranges::all_of(m_services, hasSameNetworks);
-    }
-    static const std::string& networkName(const std::pair<const std::string, std::vector<std::string>>& entry)
-    {
-        return entry.first;
     }
 
     /// Returns true for "network_mode: host", and for the external network "host" that a Swarm uses instead.
@@ -314,8 +302,7 @@ private:
 
     void addService(const ComposeService& service)
     {
-        for (const auto& host : service.extraHosts)
-            m_extraHosts.push_back(host);
+        std::ranges::copy(service.extraHosts, std::back_inserter(m_extraHosts));
         if (service.replicas == 0 || service.isDisabledByProfile)
             return;
         const DockerContainer container = makeContainer(service);

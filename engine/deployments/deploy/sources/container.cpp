@@ -45,18 +45,6 @@ void addMountedFile(DeploymentInput& input, DeployedServer& server, const std::s
         .mountLocation = volume.location});
 }
 
-/// Adds a mounted path whose content is not available.
-void addUnknownMount(DeployedServer& server, const ContainerVolume& volume, std::string path)
-{
-    SourceDocument unknown;
-    unknown.location = volume.location;
-    unknown.known = false;
-    server.files.push_back({.path = std::move(path),
-        .document = std::move(unknown),
-        .isMountedAlone = false,
-        .mountLocation = volume.location});
-}
-
 /// Adds the input files under the volume's source folder to `server`. Returns false if there are none.
 bool addMountedFolder(DeploymentInput& input, DeployedServer& server, const ContainerVolume& volume)
 {
@@ -75,7 +63,7 @@ bool addMountedFolder(DeploymentInput& input, DeployedServer& server, const Cont
         isFound = true;
         bytes += it->second.size() + sizeof(ServerFile);
         if (bytes > bytesMax) {
-            addUnknownMount(server, volume, volume.target);
+            server.files.push_back(unknownFile(volume.target, volume.location));
             server.gaps.push_back({.reason = Gap::Reason::Truncated,
                 .location = volume.location,
                 .text =
@@ -87,7 +75,7 @@ bool addMountedFolder(DeploymentInput& input, DeployedServer& server, const Cont
     for (auto it = input.unread.lower_bound(folder); it != input.unread.end(); ++it) {
         if (!it->starts_with(folder))
             break;
-        addUnknownMount(server, volume, pathOf(*it));
+        server.files.push_back(unknownFile(pathOf(*it), volume.location));
     }
     return isFound;
 }
@@ -118,8 +106,7 @@ std::string findLocalCopy(const DeploymentInput& input, const DockerContainer& c
         source.remove_prefix(slash + 1);
         std::string name = resolvePath(folder, source);
         const bool hasConfiguration = configPath.empty() || input.files.contains(resolvePath(name, configPath));
-        if (!source.empty() && source.find("${") == std::string_view::npos && hasInputPath(input, name) &&
-            hasConfiguration)
+        if (!source.empty() && !source.contains("${") && hasInputPath(input, name) && hasConfiguration)
             return name;
     }
     return {};
@@ -129,10 +116,8 @@ void addMounts(DeploymentInput& input, const DockerContainer& container, Deploye
 {
     for (ContainerVolume volume : container.volumes) {
         if (volume.document) {
-            server.files.push_back({.path = volume.target,
-                .document = *volume.document,
-                .isMountedAlone = false,
-                .mountLocation = volume.location});
+            server.files.push_back(
+                {.path = volume.target, .document = *volume.document, .mountLocation = volume.location});
             continue;
         }
         if (volume.type == ContainerVolume::Type::Bind && !hasInputPath(input, volume.source.value))
@@ -145,7 +130,7 @@ void addMounts(DeploymentInput& input, const DockerContainer& container, Deploye
             addMountedFile(input, server, volume.source.value, volume.target, volume, !volume.isCopied);
         else if (!(isKnownBindMount && addMountedFolder(input, server, volume)) &&
             (volume.type == ContainerVolume::Type::Bind || !mountCovers(volume.target, server.storage.path)))
-            addUnknownMount(server, volume, volume.target);
+            server.files.push_back(unknownFile(volume.target, volume.location));
     }
 }
 

@@ -1,6 +1,7 @@
 // Reads servers installed as packages or systemd services from /etc/default files, units and drop-ins. The input may
 // hold several machines, each as a folder with the content of its /etc.
 
+#include "base/append_unique.h"
 #include "base/i18n.h"
 #include "deploy/paths.h"
 #include "deploy/sources/docker_run.h"
@@ -31,17 +32,11 @@ using HostsEntries = std::vector<std::pair<std::string, std::vector<std::string>
 HostsEntries readHosts(std::string_view text)
 {
     HostsEntries out;
-    while (!text.empty()) {
-        auto line = text.substr(0, text.find('\n'));
-        text.remove_prefix(std::min(line.size() + 1, text.size()));
-        line = line.substr(0, line.find('#'));
-        std::vector<std::string> words;
-        while (!line.empty()) {
-            const auto end = std::min(line.find_first_of(" \t\r"), line.size());
-            if (end > 0)
-                words.emplace_back(line.substr(0, end));
-            line.remove_prefix(std::min(end + 1, line.size()));
-        }
+    for (std::string line : splitAt(text, '\n')) {
+        std::ranges::replace_if(
+            line, [](char c) { return c == '\t' || c == '\r'; }, ' ');
+        auto words = splitAt(line.substr(0, line.find('#')), ' ');
+        std::erase(words, "");
         const bool hasAddress =
             words.size() > 1 && words.front().find_first_not_of("0123456789abcdef.:") == std::string::npos;
         if (hasAddress)
@@ -294,7 +289,6 @@ private:
                 m_input.usedFiles.insert(it->first);
                 server.files.push_back({.path = resolvePath(folderOf(path), name),
                     .document = documentOf(m_input, it->first),
-                    .isMountedAlone = false,
                     .mountLocation = {}});
             }
         }
@@ -367,8 +361,7 @@ void shareMachineNames(std::span<DeployedServer> servers)
     for (DeployedServer& server : servers) {
         const MachineNames& machine = machines[{server.site, server.machine}];
         for (const std::string& name : machine.names)
-            if (std::ranges::find(server.names, name) == server.names.end())
-                server.names.push_back(name);
+            appendUnique(server.names, name);
         server.addressByName = machine.addresses;
         if (server.needsPublishedPorts)
             server.machineNames = machine.names;

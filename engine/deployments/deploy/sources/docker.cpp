@@ -90,7 +90,7 @@ public:
         });
         for (DockerRun& run : runs) {
             if (run.container.name.empty())
-                run.container.name = nameOfImage(run.container.image.value);
+                run.container.name = imageName(run.container.image.value);
             run.container.gaps.insert(run.container.gaps.end(), gaps.begin(), gaps.end());
         }
         if (!gaps.empty() && runs.empty() && mentionsServers(m_input.files.at(name)))
@@ -139,7 +139,6 @@ private:
             container.detectsOwnAddress = Tristate::Yes; // but it has no DNS name
             container.needsPublishedPorts = true;
         } else if (network == "none" || network.starts_with("container:")) {
-            container.detectsOwnAddress = Tristate::Unknown;
             container.mayHaveSidecars = true;
         } else {
             container.site += ", network " + network;
@@ -149,8 +148,7 @@ private:
             container.needsPublishedPorts = needsPublishedPorts(networksOf(run));
         }
         auto& deployment = m_input.deployment;
-        if (std::ranges::find(deployment.sitesWithExternalNames, container.site) ==
-            deployment.sitesWithExternalNames.end()) {
+        if (!std::ranges::contains(deployment.sitesWithExternalNames, container.site)) {
             // Names with a dot may come from any DNS server; names without one only from Docker.
             deployment.sitesWithExternalNames.push_back(container.site);
             if (m_networks.contains(network) && run.extraHosts.empty() && !usesCustomDns(container.gaps))
@@ -184,13 +182,6 @@ private:
         // An unresolved variable in the name means that any number of these containers may run.
         if (container.name.find("${") != std::string::npos)
             markReplicaCountUnknown(deployment, deployment.servers.back());
-    }
-
-    /// Returns the image name without registry, path, tag and digest.
-    static std::string nameOfImage(std::string_view image)
-    {
-        image = fileNameOf(image.substr(0, image.find('@')));
-        return std::string(image.substr(0, image.find(':')));
     }
 
     /// Returns the networks of `run`, with nullptr for each one whose definition was not found.

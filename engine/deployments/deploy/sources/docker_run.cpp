@@ -142,13 +142,10 @@ std::size_t indexAfterSubcommand(const std::vector<SourceValue>& words, std::str
 /// Parses the value of --mount into `volume`.
 void parseMountOption(const SourceValue& spec, ContainerVolume& volume)
 {
-    std::string_view rest = spec.value;
-    while (!rest.empty()) {
-        const auto part = rest.substr(0, rest.find(','));
-        rest.remove_prefix(std::min(part.size() + 1, rest.size()));
+    for (const std::string& part : splitAt(spec.value, ',')) {
         const auto equals = std::min(part.find('='), part.size());
         const auto key = part.substr(0, equals);
-        const std::string value(part.substr(std::min(equals + 1, part.size())));
+        const std::string value = part.substr(std::min(equals + 1, part.size()));
         if (key == "type")
             volume.type = value == "bind" ? ContainerVolume::Type::Bind
                 : value == "tmpfs"        ? ContainerVolume::Type::Tmpfs
@@ -160,14 +157,6 @@ void parseMountOption(const SourceValue& spec, ContainerVolume& volume)
     }
 }
 
-/// Resolves a host path from a Docker command, such as the source of a bind mount, to a path among the user's input
-/// files. `folder` is the command's working directory.
-std::string resolveHostPath(const std::string& folder, const std::string& path)
-{
-    return path.starts_with(shell::workingDirectoryMarker) ? shell::stripDirectoryMarker(path)
-                                                           : resolvePath(folder, path);
-}
-
 void addVolume(std::vector<ContainerVolume>& volumes, ContainerVolume volume, const std::string& folder)
 {
     auto& source = volume.source;
@@ -176,9 +165,7 @@ void addVolume(std::vector<ContainerVolume>& volumes, ContainerVolume volume, co
     if (source.value.starts_with('~'))
         source.known = false;
     else if (volume.type == ContainerVolume::Type::Bind && source.known)
-        source.value = resolveHostPath(folder, source.value);
-    if (volume.type == ContainerVolume::Type::Named)
-        volume.isNetworkFileSystem = Tristate::Unknown;
+        source.value = shell::resolveCommandPath(folder, source.value);
     volumes.push_back(std::move(volume));
 }
 
@@ -195,7 +182,7 @@ void applyEnvOption(DockerContainer& container, const SourceValue& spec)
 void applyEnvFileOption(
     DeploymentInput& input, DockerContainer& container, const SourceValue& spec, const std::string& folder)
 {
-    const std::string file = resolveHostPath(folder, spec.value);
+    const std::string file = shell::resolveCommandPath(folder, spec.value);
     const auto found = input.files.find(file);
     if (found == input.files.end()) {
         container.isEnvironmentKnown = false;
@@ -215,12 +202,8 @@ void addNetwork(DockerRun& run, const std::string& spec)
     const auto colon = joinsOtherNamespace ? std::string::npos : spec.find(':');
     const bool isDockerSyntax = colon == std::string::npos && spec.find('=') != std::string::npos;
     std::string name = isDockerSyntax ? "" : spec.substr(0, colon);
-    std::string_view rest = isDockerSyntax ? std::string_view(spec)
-        : colon == std::string::npos       ? std::string_view()
-                                           : std::string_view(spec).substr(colon + 1);
-    while (!rest.empty()) {
-        const auto part = rest.substr(0, rest.find(','));
-        rest.remove_prefix(std::min(part.size() + 1, rest.size()));
+    const std::string options = spec.substr(isDockerSyntax ? 0 : std::min(name.size() + 1, spec.size()));
+    for (const std::string& part : splitAt(options, ',')) {
         if (part.starts_with("name="))
             name = part.substr(5);
         else if (part.starts_with("alias="))

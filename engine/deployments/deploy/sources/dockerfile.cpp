@@ -79,8 +79,7 @@ public:
                         {.value = word.value.substr(equals + 1), .location = word.location, .known = word.known});
         } else if (instruction.name == "COPY" || instruction.name == "ADD") {
             handleCopy(words);
-        } else if (instruction.name == "RUN" && mentionsServers(arguments.value) &&
-            arguments.value.find(".y") != std::string::npos) {
+        } else if (instruction.name == "RUN" && mentionsServers(arguments.value) && arguments.value.contains(".y")) {
             addSkippedGap(
                 arguments.location, I18n::tr("This command may change the configuration, and HA Lab does not run it."));
         } else if (instruction.name == "CMD") {
@@ -127,11 +126,8 @@ private:
 
     void handleCopy(const std::vector<SourceValue>& words)
     {
-        std::vector<SourceValue> paths;
-        for (const SourceValue& word : words) {
-            if (!word.value.starts_with("--"))
-                paths.push_back(word);
-        }
+        auto paths = words;
+        std::erase_if(paths, [](const SourceValue& word) { return word.value.starts_with("--"); });
         if (paths.size() < 2)
             return;
         const bool copiesFromStage =

@@ -83,7 +83,7 @@ void readCluster(
     DeploymentInput& input, const ManifestCluster& cluster, const std::vector<const Manifest*>& looseObjects)
 {
     const auto firstServer = input.deployment.servers.size();
-    ClusterContext site(input, cluster);
+    ClusterContext site{.input = input, .cluster = cluster};
     for (const Manifest& manifest : cluster.objects) {
         addWorkload(site, manifest);
         if (manifest.kind == "ThanosRuler" || manifest.kind == "VMAlert")

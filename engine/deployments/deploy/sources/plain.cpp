@@ -71,12 +71,8 @@ void addRelocatedRuleFiles(const std::set<std::string_view>& inputFileNames, con
 {
     for (const auto& rule : itemsOf(memberOf(configuration, "rule_files"))) {
         const std::string path = resolvePath(configFolder, rule.scalar);
-        if (server.file(path) != nullptr || !inputFileNames.contains(fileNameOf(rule.scalar)))
-            continue;
-        SourceDocument unknown;
-        unknown.known = false;
-        server.files.push_back(
-            {.path = path, .document = std::move(unknown), .isMountedAlone = false, .mountLocation = {}});
+        if (server.file(path) == nullptr && inputFileNames.contains(fileNameOf(rule.scalar)))
+            server.files.push_back(unknownFile(path));
     }
 }
 
@@ -129,8 +125,6 @@ void addStandaloneServer(DeploymentInput& input, const std::string& file, Server
     server.areFilesKnown = false;
     server.areNamesKnown = false;
     server.site = standaloneSite;
-    SourceDocument unknown;
-    unknown.known = false;
     bool isFolderComplete = !input.individualFiles.contains(file);
     for (auto it = input.files.lower_bound(folder); it != input.files.end(); ++it) {
         if (!it->first.starts_with(folder))
@@ -144,23 +138,18 @@ void addStandaloneServer(DeploymentInput& input, const std::string& file, Server
         if (const auto name = relativeToFolder(folder, it->first); !name.empty())
             server.files.push_back({.path = resolvePath(configFolder, name),
                 .document = documentOf(input, it->first),
-                .isMountedAlone = false,
                 .mountLocation = {}});
     }
     for (const std::string& name : input.unread)
         if (const auto path = relativeToFolder(folder, name); !path.empty())
-            server.files.push_back({.path = resolvePath(configFolder, path),
-                .document = unknown,
-                .isMountedAlone = false,
-                .mountLocation = {}});
+            server.files.push_back(unknownFile(resolvePath(configFolder, path)));
     if (!isFolderComplete && !input.individualFiles.contains(file))
         server.gaps.push_back({.reason = Gap::Reason::Truncated,
             .location = server.location,
             .text = I18n::tr(
                 "Not all files beside it were read. HA Lab reads 64 MiB for all such configurations together.")});
     if (!isFolderComplete)
-        server.files.push_back(
-            {.path = configFolder, .document = unknown, .isMountedAlone = false, .mountLocation = {}});
+        server.files.push_back(unknownFile(configFolder));
     addRelocatedRuleFiles(inputFileNames, documentsOf(input, file).front().root.get(), configFolder, server);
     markReplicaCountUnknown(input.deployment, server);
     input.deployment.servers.push_back(std::move(server));

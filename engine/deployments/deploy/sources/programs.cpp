@@ -26,14 +26,6 @@ bool isBooleanFlag(std::string_view name)
     return name.starts_with("no-") || std::ranges::find(booleanFlags, name) != booleanFlags.end();
 }
 
-/// Returns the image name without registry, path, tag and digest.
-std::string_view imageName(std::string_view image)
-{
-    image = image.substr(0, image.find('@'));
-    image = fileNameOf(image);
-    return image.substr(0, image.find(':'));
-}
-
 /// Returns the server kind that an image or program name indicates.
 ServerKind kindOfName(std::string_view name)
 {
@@ -64,12 +56,15 @@ std::string_view flagName(std::string_view argument)
 bool isResolved(const SourceValue& text) { return text.known && text.value.find("{{") == std::string::npos; }
 
 /// Returns true if at least the flag name can be read: the argument is resolved or has the form "name=value".
-bool hasKnownFlagName(const SourceValue& argument)
-{
-    return isResolved(argument) || argument.value.find('=') != std::string::npos;
-}
+bool hasKnownFlagName(const SourceValue& argument) { return isResolved(argument) || argument.value.contains('='); }
 
 } // namespace
+
+std::string_view imageName(std::string_view image)
+{
+    image = fileNameOf(image.substr(0, image.find('@')));
+    return image.substr(0, image.find(':'));
+}
 
 ServerKind detectServerKind(std::string_view image, const std::vector<SourceValue>& arguments)
 {

@@ -10,6 +10,9 @@
 
 namespace halab::deploy {
 
+/// Returns the image name without registry, path, tag and digest.
+std::string_view imageName(std::string_view image);
+
 /// Detects the server kind from the image name ("quay.io/prometheus/prometheus:v3.5.0"), the command's program, or
 /// flags that only Prometheus or only Alertmanager has.
 ServerKind detectServerKind(std::string_view image, const std::vector<SourceValue>& arguments);

@@ -1,11 +1,11 @@
 #include "deploy/sources/proxies.h"
 
+#include "base/ascii.h"
 #include "base/i18n.h"
 #include "base/text.h"
 
 #include <algorithm>
 #include <array>
-#include <set>
 #include <span>
 #include <string>
 #include <string_view>
@@ -34,13 +34,7 @@ constexpr std::array proxySyntaxes{ProxySyntax{"nginx", "upstream ", '}'}, Proxy
 constexpr std::array<std::string_view, 8> stickyDirectives{"ip_hash", "hash $remote_addr", "hash $binary_remote_addr",
     "balance source", "stick on", "backup", "sticky", "cookie"};
 
-bool containsText(std::string_view text, std::string_view part) { return text.find(part) != std::string_view::npos; }
-
-bool isHostNameCharacter(char c)
-{
-    return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9') || c == '-' || c == '_' ||
-        c == '.';
-}
+bool isHostNameCharacter(char c) { return isAsciiWordCharacter(c) || c == '-' || c == '.'; }
 
 /// Returns the text of each backend group in a proxy configuration.
 std::vector<std::string_view> findBackendGroups(std::string_view text, const ProxySyntax& proxy)
@@ -63,8 +57,7 @@ std::vector<std::string_view> findBackendGroups(std::string_view text, const Pro
             close(at);
         if (line.substr(first).starts_with(proxy.groupKeyword))
             begin = at;
-        if (proxy.groupTerminator == '\n' ||
-            (proxy.groupTerminator != '\0' && containsText(line, std::string_view(&proxy.groupTerminator, 1))))
+        if (proxy.groupTerminator == '\n' || (proxy.groupTerminator != '\0' && line.contains(proxy.groupTerminator)))
             close(lineEnd);
         at = lineEnd + 1;
     }
@@ -80,7 +73,7 @@ void addProxyFrontend(Deployment& deployment, const DeployedServer& proxy, std::
     frontend.site = proxy.site;
     frontend.isProxy = true;
     const bool isSticky =
-        std::ranges::any_of(stickyDirectives, [&](std::string_view word) { return containsText(group, word); });
+        std::ranges::any_of(stickyDirectives, [&](std::string_view word) { return group.contains(word); });
     frontend.hasSessionAffinity = isSticky ? Tristate::Yes : Tristate::No;
     frontend.servers.assign(backends.begin(), backends.end());
     frontend.location = file.document.location;
@@ -91,21 +84,19 @@ void addProxyFrontend(Deployment& deployment, const DeployedServer& proxy, std::
 
 bool isProxyImage(std::string_view image)
 {
-    return std::ranges::any_of(
-        proxySyntaxes, [&](const ProxySyntax& proxy) { return containsText(image, proxy.image); });
+    return std::ranges::any_of(proxySyntaxes, [&](const ProxySyntax& proxy) { return image.contains(proxy.image); });
 }
 
 void addProxyFrontends(Deployment& deployment, std::size_t firstServer)
 {
-    const std::span servers = std::span(deployment.servers).subspan(std::min(firstServer, deployment.servers.size()));
+    const std::span servers = std::span(deployment.servers).subspan(firstServer);
     for (const DeployedServer& server : servers)
         for (const ProxySyntax& proxy : proxySyntaxes) {
-            if (server.kind != ServerKind::Other || !containsText(server.image, proxy.image))
+            if (server.kind != ServerKind::Other || !server.image.contains(proxy.image))
                 continue;
             const auto unread = std::ranges::find_if(server.files, [](const ServerFile& file) {
                 return !file.document.known &&
-                    (containsText(file.path, ".conf") || containsText(file.path, ".cfg") ||
-                        containsText(file.path, "Caddyfile"));
+                    (file.path.contains(".conf") || file.path.contains(".cfg") || file.path.contains("Caddyfile"));
             });
             if (unread != server.files.end())
                 deployment.gaps.push_back({.reason = Gap::Reason::Unknown,

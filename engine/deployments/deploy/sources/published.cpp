@@ -116,8 +116,7 @@ ContainerVolume parseVolume(const SourceValue& spec)
     }
     const auto end = text.find(':', colon + 1);
     out.source = {.value = text.substr(0, colon), .location = spec.location};
-    out.source.known = !hasDrive && out.source.value.find("${") == std::string::npos &&
-        out.source.value.find("$(") == std::string::npos;
+    out.source.known = !hasDrive && !out.source.value.contains("${") && !out.source.value.contains("$(");
     out.target = text.substr(colon + 1, end == std::string::npos ? end : end - colon - 1);
     const bool isPath = out.source.value.find_first_of("./~") == 0 || !out.source.known;
     out.type = isPath ? ContainerVolume::Type::Bind : ContainerVolume::Type::Named;

@@ -7,6 +7,7 @@
 #include "deploy/sources/kubernetes/manifest.h"
 #include "deploy/sources/other_tools.h"
 #include "deploy/sources/programs.h"
+#include "deploy/sources/readers.h"
 #include "deploy/sources/rendering.h"
 #include "deploy/sources/source.h"
 #include "host/standard_input.h"
@@ -177,8 +178,11 @@ DeploymentInput readDeployment(InputFiles files)
     input.individualFiles = std::move(files.individualFiles);
     input.deployment.gaps = std::move(files.gaps);
     input.options = std::move(files.options);
-    for (const DeploymentSource& source : deploymentSources())
-        source.read(input);
+    readKubernetes(input);
+    readCompose(input);
+    readDocker(input);
+    readDebian(input);
+    readStandaloneConfigs(input); // last, because deployments in the other formats may mount these files
     disambiguateServerNames(input);
     addCommonGaps(input.deployment);
     readSetups(input.deployment);

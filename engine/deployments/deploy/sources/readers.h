@@ -1,6 +1,6 @@
 #pragma once
 
-// Entry points of the deployment sources, for the table in source.cpp. Each adds the servers that it finds to
+// Entry points of the deployment sources, for readDeployment(). Each adds the servers that it finds to
 // `input.deployment`.
 
 namespace halab::deploy {

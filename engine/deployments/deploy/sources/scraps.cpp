@@ -43,14 +43,6 @@ yaml::Node wrapIn(std::string_view key, const yaml::Node& value)
     return out;
 }
 
-yaml::Node wrapInList(const yaml::Node& item)
-{
-    yaml::Node out;
-    out.kind = yaml::Node::Kind::Sequence;
-    out.items = {item};
-    return out;
-}
-
 bool hasAnyKey(const yaml::Node& map, std::initializer_list<std::string_view> keys)
 {
     return std::ranges::any_of(keys, [&](std::string_view key) { return memberOf(&map, key) != nullptr; });
@@ -109,7 +101,7 @@ yaml::Node completeResourceRouting(const yaml::Node& spec)
 {
     yaml::Node config = kubernetes::convertAlertmanagerConfig(spec, {});
     if (const yaml::Node* route = memberOf(&config, "route"))
-        ensureAddedMember(config, "route") = wrapIn("routes", wrapInList(*route));
+        ensureAddedMember(config, "route") = wrapIn("routes", yaml::makeListNode({*route}));
     return completeRouting(std::move(config));
 }
 
@@ -117,7 +109,7 @@ yaml::Node completeResourceRouting(const yaml::Node& spec)
 yaml::Node withEnclosingKeys(const yaml::Node& node)
 {
     const yaml::Node& item = node.items.empty() ? node : node.items.front();
-    const yaml::Node list = node.items.empty() ? wrapInList(node) : node;
+    const yaml::Node list = node.items.empty() ? yaml::makeListNode({node}) : node;
     const auto isIntegration = [](const yaml::Member& member) {
         return member.key.scalar.ends_with("_configs") || member.key.scalar.ends_with("Configs");
     };
@@ -141,8 +133,7 @@ yaml::Node withEnclosingKeys(const yaml::Node& node)
     if (hasAnyKey(item, {"match", "match_re", "matchers"}) && hasAnyKey(item, {"receiver", "routes"}))
         return wrapIn("route", wrapIn("routes", list));
     if (!hasAnyKey(item, {"receiver", "group_by", "group_wait", "repeat_interval"}) &&
-        (itemsOf(memberOf(&item, "routes")).empty() ||
-            !hasAnyKey(memberOf(&item, "routes")->items.front(), {"receiver"})))
+        (itemsOf(&item, "routes").empty() || !hasAnyKey(memberOf(&item, "routes")->items.front(), {"receiver"})))
         return node;
     if (!node.items.empty())
         return wrapIn("route", wrapIn("routes", list));
@@ -223,9 +214,7 @@ std::optional<Scrap> readEnclosingScrap(const yaml::Node& root, const std::strin
     const auto isServerSection = [&](std::string_view key) {
         const yaml::Node* section = memberOf(&root, key);
         // Charts name their keys in camel case. Cortex, Mimir and Loki have such a section, too, in snake case.
-        const auto isSnakeCase = [](const yaml::Member& member) {
-            return member.key.scalar.find('_') != std::string::npos;
-        };
+        const auto isSnakeCase = [](const yaml::Member& member) { return member.key.scalar.contains('_'); };
         return section != nullptr && !section->members.empty() && !hasAnyKey(*section, {"image", "build"}) &&
             std::ranges::none_of(section->members, isSnakeCase);
     };

@@ -1,7 +1,7 @@
 #pragma once
 
 // Loads the user's files and reads a Deployment from them. A source is the reader for one deployment format; each has a
-// file in sources/ and an entry in the table in source.cpp.
+// file in sources/ and an entry point in readers.h.
 
 #include "base/result.h"
 #include "deploy/deployment.h"
@@ -68,8 +68,6 @@ struct DeploymentInput {
     /// folder, so their sibling files are unknown. Both are copied from InputFiles, to avoid wrongly reporting a rule
     /// file as missing.
     std::set<std::string> unread, individualFiles;
-    /// The user's environment variables, which override .env files. Empty by default.
-    std::map<std::string, std::string> variables;
     /// Input files that the reader of a deployment format has already used, such as a prometheus.yml that a Compose
     /// service mounts.
     std::set<std::string> usedFiles;
@@ -86,16 +84,6 @@ struct DeploymentInput {
 
 /// The site of all servers for which only a configuration file was found.
 inline constexpr char standaloneSite[] = "configurations";
-
-/// The reader for one deployment format.
-struct DeploymentSource {
-    std::string_view name; ///< The name of the deployment format, such as "compose".
-    void (*read)(DeploymentInput& input);
-};
-
-/// Returns the readers of all deployment formats, in the order in which they run. The reader of standalone
-/// configuration files comes last, because deployments in the other formats may mount these files.
-std::span<const DeploymentSource> deploymentSources();
 
 /// Loads the files under `paths` that may describe a deployment, up to limits on number and size. Skips hidden folders
 /// and links that lead out of a folder. The path "-" is standard input.
@@ -138,10 +126,16 @@ SourceDocument embeddedDocument(const SourceDocument& outer, const yaml::Node& v
 
 /// Returns an entire input file as one document, as a server reads it. `known` is false if the file is not available.
 SourceDocument documentOf(DeploymentInput& input, const std::string& name);
+/// Returns a file of a server whose content is not available. `location` is where it is mounted.
+ServerFile unknownFile(std::string path, const SourceLocation& location = {});
+
 /// Returns true if the input file `name` has a YAML extension, or if the user has named it or piped it in.
 bool mayHoldYaml(const DeploymentInput& input, const std::string& name);
 
-/// Returns the non-empty YAML documents of an input file, which "---" separates. The result is cached.
+/// Returns the non-empty YAML documents in `text`, which "---" separates. `name` is the file that holds `text`.
+std::vector<SourceDocument> splitDocuments(const std::string& text, const std::string& name);
+
+/// Returns splitDocuments() of an input file. The result is cached.
 const std::vector<SourceDocument>& documentsOf(DeploymentInput& input, const std::string& name);
 
 } // namespace halab::deploy

@@ -36,8 +36,7 @@ std::set<std::string> listEnvFileWords(const DeploymentInput& input, const std::
     static const Regex passesFile = *Regex::compile(R"(^\s*\w+=|^[^#]*--env-file)");
     std::set<std::string> out;
     for (auto it = input.files.lower_bound(folder); it != input.files.end() && it->first.starts_with(folder); ++it) {
-        if (!it->first.ends_with(".sh") || folderOf(it->first) != folder ||
-            it->second.find("--env-file") == std::string::npos)
+        if (!it->first.ends_with(".sh") || folderOf(it->first) != folder || !it->second.contains("--env-file"))
             continue;
         for (std::string line : splitAt(it->second, '\n')) {
             if (!passesFile.matches(line))
@@ -156,9 +155,6 @@ std::vector<ComposeMachine> findMachines(
     }
     for (ComposeMachine& machine : machines)
         machine.gaps = gaps;
-    for (ComposeMachine& machine : machines)
-        for (const auto& [name, value] : input.variables) // the user's environment takes precedence
-            machine.variables[name] = {.value = value, .location = {}};
     return machines;
 }
 

@@ -103,11 +103,8 @@ std::vector<std::string> mainFiles(
     if (const auto file = input.files.find(resolvePath(folder, ".env")); file != input.files.end()) {
         const auto variables = readEnvironmentFile(file->second, file->first);
         if (const auto composeFile = variables.find("COMPOSE_FILE"); composeFile != variables.end()) {
-            for (std::string_view rest = composeFile->second.value; !rest.empty();) {
-                const auto name = rest.substr(0, rest.find(':'));
-                rest.remove_prefix(std::min(name.size() + 1, rest.size()));
+            for (const std::string& name : splitAt(composeFile->second.value, ':'))
                 addIfPresent(name);
-            }
             return out;
         }
     }
@@ -145,8 +142,7 @@ std::vector<StartCommand> findStartCommands(const DeploymentInput& input)
     std::vector<StartCommand> out;
     for (const shell::ShellCommand& command : findScriptCommands(input, "docker")) {
         const auto has = [&](std::string_view word) {
-            return std::ranges::any_of(
-                command.words, [&](const SourceValue& argument) { return argument.value == word; });
+            return std::ranges::contains(command.words, word, &SourceValue::value);
         };
         const bool isInSwarm = has("stack") && has("deploy");
         if (!isInSwarm && !(has("up") && (has("compose") || command.words.front().value.ends_with("compose"))))
@@ -269,7 +265,7 @@ public:
         add("secrets", m_topLevel.secrets);
         if (const auto* services = memberOf(root, "services"))
             for (const auto& [key, service] : services->members)
-                m_definitions.emplace_back(key.text(), &service, name);
+                m_definitions.push_back({.name = std::string(key.text()), .node = &service, .file = name});
     }
 
     std::vector<ComposeService> read()
@@ -289,12 +285,6 @@ public:
 private:
     /// The definition of a service in one file, before merging.
     struct Definition {
-        Definition(std::string_view serviceName, const yaml::Node* serviceNode, std::string fileName)
-            : name(serviceName)
-            , node(serviceNode)
-            , file(std::move(fileName))
-        {
-        }
         std::string name;
         const yaml::Node* node;
         std::string file;

@@ -215,9 +215,7 @@ private:
             spec.append(":").append(hostPort).append(":").append(part("target")).append("/");
             spec += protocol.empty() ? "tcp" : protocol;
             addPublishedPort(m_service.publishedPorts,
-                SourceValue{.value = spec,
-                    .location = locationOf(port, m_file),
-                    .known = spec.find("${") == std::string::npos});
+                SourceValue{.value = spec, .location = locationOf(port, m_file), .known = !spec.contains("${")});
         }
     }
 

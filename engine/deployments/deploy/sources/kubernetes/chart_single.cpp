@@ -1,10 +1,8 @@
 // Emulates the prometheus and alertmanager Helm charts, which create pods without an operator.
 
 #include "base/edit/yaml_nodes.h"
-#include "base/i18n.h"
 #include "base/text.h"
 #include "deploy/sources/kubernetes/charts.h"
-#include "settings/yaml_values.h"
 
 #include <algorithm>
 #include <iterator>
@@ -177,8 +175,7 @@ void addDisruptionBudget(const HelmRelease& release, const Node* budget, const s
     const bool isEnabled = isNonEmpty(budget) && memberText(budget, "enabled") != "false";
     if (!isEnabled)
         return;
-    Node spec = *budget;
-    std::erase_if(spec.members, [](const auto& member) { return member.key.text() == "enabled"; });
+    Node spec = withoutKeys(*budget, "enabled");
     setScalar(
         ensureMember(ensureMember(ensureMember(spec, "selector"), "matchLabels"), "app.kubernetes.io/name"), label);
     cluster.objects.push_back(
@@ -281,8 +278,7 @@ void installAlertmanagerChart(const HelmRelease& release, ManifestCluster& clust
 
     if (const auto* config = memberOf(&values, "config");
         isNonEmpty(config) && memberText(config, "enabled") != "false") {
-        Node configFile = *config;
-        std::erase_if(configFile.members, [](const auto& member) { return member.key.text() == "enabled"; });
+        const Node configFile = withoutKeys(*config, "enabled");
         cluster.objects.push_back(makeFileObject(release, "ConfigMap", name, "alertmanager.yml", configFile));
         for (const auto& [key, text] : mapOrEmpty(values, "templates").members)
             cluster.objects.back().files[key.scalar] = embeddedDocument(release.document, text);

@@ -256,8 +256,7 @@ bool hasServerTemplates(const DeploymentInput& input, const std::string& folder)
 std::string supportedChartName(std::string_view name)
 {
     const auto chartName = fileNameOf(name);
-    return std::ranges::find(supportedCharts, chartName) != supportedCharts.end() ? std::string(chartName)
-                                                                                  : std::string();
+    return std::ranges::contains(supportedCharts, chartName) ? std::string(chartName) : std::string();
 }
 
 std::string detectChart(const yaml::Node* values)

@@ -37,17 +37,10 @@ struct PodGroup {
 
 /// The state while one cluster is read: its manifests, the deployment being built, and the pod groups found so far.
 struct ClusterContext {
-    ClusterContext(DeploymentInput& deploymentInput, const ManifestCluster& manifests)
-        : input(deploymentInput)
-        , deployment(deploymentInput.deployment)
-        , cluster(manifests)
-    {
-    }
-
     DeploymentInput& input;
-    Deployment& deployment;
     const ManifestCluster& cluster;
-    std::vector<PodGroup> podGroups;
+    Deployment& deployment = input.deployment;
+    std::vector<PodGroup> podGroups = {};
 };
 
 /// Returns the DNS names of a Service, shortest first: "alertmanager", "alertmanager.monitoring" and so on.

@@ -156,8 +156,7 @@ const ServiceFrontend* findServiceFrontend(
 Tristate hasStickySessions(const Manifest& ingress)
 {
     for (const auto& [name, value] : stringMapOf(memberAt(ingress.root.get(), "metadata.annotations")))
-        if (name.ends_with("/affinity") || name.find("sticky") != std::string::npos ||
-            name.ends_with("/upstream-hash-by"))
+        if (name.ends_with("/affinity") || name.contains("sticky") || name.ends_with("/upstream-hash-by"))
             return Tristate::Yes;
     return Tristate::No;
 }

@@ -15,7 +15,6 @@
 #include "settings/yaml_values.h"
 
 #include <algorithm>
-#include <array>
 #include <iterator>
 #include <utility>
 
@@ -180,8 +179,7 @@ private:
                 const std::string variable = "$(" + memberText(&item, "name") + ")";
                 const bool mayMatter =
                     key != "vars" || std::ranges::any_of(cluster.objects, [&](const Manifest& manifest) {
-                        return affectedAspect(manifest) &&
-                            canonicalYaml(*manifest.root).find(variable) != std::string::npos;
+                        return affectedAspect(manifest) && canonicalYaml(*manifest.root).contains(variable);
                     });
                 if (targets.empty())
                     cluster.markIncomplete(

@@ -178,8 +178,7 @@ bool mayHoldValues(std::string_view text)
     constexpr std::array<std::string_view, 13> words{"stringConfig", "defaultRules", "prometheusOperator",
         "prometheusSpec", "alertmanagerSpec", "alertManagerSpec", "additionalPrometheusRulesMap", "serverFiles",
         "receivers:", "server:", "alertmanager:", "prometheus:", "replicaCount:"};
-    return !looksLikeManifest(text) &&
-        std::ranges::any_of(words, [&](auto word) { return text.find(word) != std::string_view::npos; });
+    return !looksLikeManifest(text) && std::ranges::any_of(words, [&](auto word) { return text.contains(word); });
 }
 
 /// Replaces the labels that depend on the Helm release name with a placeholder, because a values file does not reveal
@@ -189,9 +188,7 @@ void markReleaseNameUnknown(yaml::Node& node, const std::string& fullName, bool 
 {
     static constexpr std::array<std::string_view, 4> releaseLabels{
         "app.kubernetes.io/instance", "release", "prometheus", "alertmanager"};
-    const auto isReleaseLabel = [](std::string_view key) {
-        return std::ranges::find(releaseLabels, key) != releaseLabels.end();
-    };
+    const auto isReleaseLabel = [](std::string_view key) { return std::ranges::contains(releaseLabels, key); };
     if (isSelector && isReleaseLabel(memberText(&node, "key")))
         setScalar(ensureMember(node, "key"), "{{ .Release.Name }}");
     for (yaml::Node& item : node.items)

@@ -122,8 +122,7 @@ std::map<std::string, SourceDocument> filesOf(const Manifest& manifest)
             return;
         for (const auto& [key, value] : entries->members) {
             // SOPS replaces the value with "ENC[...]".
-            const bool isEncrypted =
-                value.scalar.starts_with("ENC[") || value.scalar.find("{{ .Values") != std::string::npos;
+            const bool isEncrypted = value.scalar.starts_with("ENC[") || value.scalar.contains("{{ .Values");
             if (isEncrypted)
                 out[key.scalar] = {
                     .text = {}, .location = locationOf(value, manifest.location.file), .root = nullptr, .known = false};

@@ -32,8 +32,7 @@ void addTopologyKeyGaps(ClusterContext& site, const PodGroup& pods, const std::v
     const SourceLocation& location)
 {
     for (const k8s::SeparationRule& rule : rules)
-        if (!rule.topologyKey.empty() && rule.topologyKey.find("kubernetes.io/") == std::string::npos &&
-            !isTemplate(rule.topologyKey))
+        if (!rule.topologyKey.empty() && !rule.topologyKey.contains("kubernetes.io/") && !isTemplate(rule.topologyKey))
             addWorkloadGap(site, pods,
                 {.reason = Gap::Reason::Assumed,
                     .aspect = ServerAspect::Placement,

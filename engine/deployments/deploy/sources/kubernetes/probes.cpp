@@ -16,9 +16,7 @@ namespace {
 /// responds with 200.
 bool needsReadiness(const yaml::Node* probe)
 {
-    const auto mentionsReadyPath = [](const yaml::Node& word) {
-        return word.scalar.find("/-/ready") != std::string::npos;
-    };
+    const auto mentionsReadyPath = [](const yaml::Node& word) { return word.scalar.contains("/-/ready"); };
     const auto* path = memberAt(probe, "httpGet.path");
     return (path != nullptr && mentionsReadyPath(*path)) ||
         std::ranges::any_of(itemsOf(memberAt(probe, "exec.command")), mentionsReadyPath);

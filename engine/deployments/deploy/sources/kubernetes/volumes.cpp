@@ -53,13 +53,6 @@ bool isSameOrParentFolder(const std::string& folder, const std::string& path)
     return folder == path || (path + "/").starts_with(folder.ends_with('/') ? folder : folder + "/");
 }
 
-ServerFile unknownFile(const std::string& path, const SourceLocation& location)
-{
-    return {.path = path,
-        .document = {.text = {}, .location = location, .root = nullptr, .known = false},
-        .mountLocation = location};
-}
-
 } // namespace
 
 PodVolumes::PodVolumes(

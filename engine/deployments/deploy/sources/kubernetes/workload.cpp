@@ -1,5 +1,6 @@
 // Creates the servers of Deployments, StatefulSets, DaemonSets and Pods.
 
+#include "base/ascii.h"
 #include "base/i18n.h"
 #include "deploy/fields/tables.h"
 #include "deploy/paths.h"
@@ -12,7 +13,6 @@
 
 #include <algorithm>
 #include <array>
-#include <cctype>
 #include <charconv>
 #include <utility>
 
@@ -107,8 +107,7 @@ std::string dataPathOf(const DeployedServer& server, const ContainerCommand& com
     const std::string folder = isPrometheus ? "/prometheus" : "/alertmanager";
     if (pathFlag != nullptr)
         return pathFlag->known ? resolvePath(folder, pathFlag->value) : std::string();
-    const bool isOfficial =
-        server.image.find("prom/") != std::string::npos || server.image.find("/prometheus/") != std::string::npos;
+    const bool isOfficial = server.image.contains("prom/") || server.image.contains("/prometheus/");
     if (!isOfficial || !command.isKnown)
         return {};
     return command.usesImageDefaults ? folder : folder + "/data";
@@ -240,11 +239,9 @@ DeployedServer makePodServer(const ClusterContext& site, const Manifest& manifes
 /// in Deployment::resources.
 std::size_t addResource(ClusterContext& site, const Manifest& manifest, ServerKind kind, const ReplicaCount& count)
 {
-    std::string name = manifest.kind + "/" + manifest.name;
-    std::ranges::transform(name, name.begin(), [](unsigned char c) { return static_cast<char>(std::tolower(c)); });
+    std::string name = lowerAscii(manifest.kind + "/" + manifest.name);
     const auto isTaken = [&](const std::string& candidate) {
-        return std::ranges::find(site.deployment.resources, candidate, &WorkloadResource::name) !=
-            site.deployment.resources.end();
+        return std::ranges::contains(site.deployment.resources, candidate, &WorkloadResource::name);
     };
     if (isTaken(name))
         name += " in " + (manifest.nameSpace.empty() ? site.cluster.site : manifest.nameSpace);

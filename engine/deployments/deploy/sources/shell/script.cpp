@@ -1,5 +1,6 @@
 #include "deploy/sources/shell/script.h"
 
+#include "base/ascii.h"
 #include "base/i18n.h"
 #include "deploy/paths.h"
 #include "deploy/sources/shell/tokens.h"
@@ -251,10 +252,7 @@ private:
         if (token.kind != ShellToken::Kind::Word || equals == std::string::npos || equals == 0)
             return {};
         const auto name = token.text.substr(0, equals - (token.text[equals - 1] == '+' ? 1 : 0));
-        const bool isName = std::ranges::all_of(name, [](char c) {
-            return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9') || c == '_';
-        });
-        return isName ? name : std::string();
+        return std::ranges::all_of(name, isAsciiWordCharacter) ? name : std::string();
     }
 
     void assign(const ShellToken& token, const std::string& name)
@@ -314,17 +312,11 @@ private:
         if (const auto found = m_functions.find(program); found != m_functions.end())
             callFunction(found->second, words);
         else if (words.size() > 1 && words[1].known && program == "cd")
-            m_state.folder = toInputPath(words[1].value);
+            m_state.folder = resolveCommandPath(m_state.folder, words[1].value);
         else if (words.size() > 1 && (program == "." || program == "source"))
-            sourceFile(toInputPath(words[1].value));
+            sourceFile(resolveCommandPath(m_state.folder, words[1].value));
         else
             m_onCommand({.words = words, .folder = m_state.folder});
-    }
-
-    std::string toInputPath(const std::string& path) const
-    {
-        return path.starts_with(workingDirectoryMarker) ? stripDirectoryMarker(path)
-                                                        : resolvePath(m_state.folder, path);
     }
 
     /// Handles `source`: loads the variable assignments in the file `name`.

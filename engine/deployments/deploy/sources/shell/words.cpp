@@ -1,5 +1,7 @@
 #include "deploy/sources/shell/words.h"
 
+#include "base/ascii.h"
+#include "base/text.h"
 #include "deploy/paths.h"
 #include "deploy/sources/shell/arithmetic.h"
 
@@ -168,14 +170,12 @@ private:
 
     static std::string_view leadingVariableName(std::string_view text)
     {
-        const auto isNameCharacter = [](char c) {
-            return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9') || c == '_';
-        };
         if (!text.empty() && (std::string_view("@*#?!-").find(text.front()) != std::string_view::npos))
             return text.substr(0, 1);
         if (!text.empty() && text.front() >= '0' && text.front() <= '9')
             return text.substr(0, 1);
-        return text.substr(0, static_cast<std::size_t>(std::ranges::find_if_not(text, isNameCharacter) - text.begin()));
+        return text.substr(
+            0, static_cast<std::size_t>(std::ranges::find_if_not(text, isAsciiWordCharacter) - text.begin()));
     }
 
     std::optional<std::vector<SourceValue>> lookUpVariable(std::string_view name) const
@@ -298,22 +298,19 @@ std::vector<std::string> expandBraces(const std::string& word)
         for (long long n = first.value_or(1); first && last && n <= *last && out.size() < wordsMax; ++n)
             add(std::to_string(n));
     } else if (inside.find(',') != std::string::npos && inside.find('$') == std::string::npos) {
-        for (std::size_t from = 0; from <= inside.size();) {
-            const auto comma = std::min(inside.find(',', from), inside.size());
-            add(inside.substr(from, comma - from));
-            from = comma + 1;
-        }
+        for (const std::string& part : splitAt(inside, ','))
+            add(part);
     }
     return out.empty() ? std::vector{word} : out;
 }
 
 } // namespace
 
-std::string stripDirectoryMarker(const std::string& path)
+std::string resolveCommandPath(const std::string& folder, const std::string& path)
 {
     return path.starts_with(workingDirectoryMarker)
         ? normalizePath(std::string_view(path).substr(workingDirectoryMarker.size()))
-        : path;
+        : resolvePath(folder, path);
 }
 
 std::vector<SourceValue> expandWord(std::string_view word, const SourceLocation& location, const ShellState& state)

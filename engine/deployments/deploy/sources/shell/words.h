@@ -17,8 +17,8 @@ namespace halab::deploy::shell {
 /// path is unknown.
 inline constexpr std::string_view workingDirectoryMarker = "//here/";
 
-/// Converts a path that starts with workingDirectoryMarker to an input path. Returns other paths unchanged.
-std::string stripDirectoryMarker(const std::string& path);
+/// Converts a path in a command to an input path. `folder` is the command's working directory.
+std::string resolveCommandPath(const std::string& folder, const std::string& path);
 
 /// The maximum size of an expanded word. Longer words become unknown. This stops the exponential growth caused by
 /// repeating X=$X$X.

@@ -264,8 +264,7 @@ std::vector<Quadlets> readQuadlets(DeploymentInput& input)
 {
     std::vector<std::string> files;
     for (const auto& [name, text] : input.files)
-        if (name.ends_with(containerSuffix) && text.find("[Container]") != std::string::npos &&
-            !hasInstances(input, name))
+        if (name.ends_with(containerSuffix) && text.contains("[Container]") && !hasInstances(input, name))
             files.push_back(name);
     const bool isMachinePerFolder = hasDuplicateFileNames(files);
     std::map<std::string, Quadlets> byMachine;

@@ -270,7 +270,6 @@ ServerFile makeGeneratedFile(const Manifest& manifest, std::string path, const s
 {
     return {.path = std::move(path),
         .document = makeDocument(text, {.file = manifest.location.file, .line = 1}),
-        .isMountedAlone = false,
         .mountLocation = manifest.location};
 }
 
@@ -282,7 +281,6 @@ void addConfigMapFiles(const ClusterContext& site, const Manifest& prometheus, s
             for (const auto& [key, document] : filesOf(*map))
                 files.push_back({.path = "/etc/prometheus/configmaps/" + name.scalar + "/" + key,
                     .document = document,
-                    .isMountedAlone = false,
                     .mountLocation = prometheus.location});
 }
 

@@ -125,11 +125,8 @@ void setAlerting(const ClusterContext& site, const Manifest& manifest, const yam
         AlertmanagerTargets targets;
         targets.location = locationOf(entry, manifest.location.file);
         targets.pathPrefix = memberText(&entry, "pathPrefix");
-        if (const auto scheme = memberText(&entry, "scheme"); !scheme.empty()) {
-            targets.scheme = scheme;
-            std::ranges::transform(
-                scheme, targets.scheme.begin(), [](unsigned char c) { return static_cast<char>(std::tolower(c)); });
-        }
+        if (const auto scheme = memberText(&entry, "scheme"); !scheme.empty())
+            targets.scheme = lowerAscii(scheme);
         targets.relabelsTargets = memberOf(&entry, "relabelings") != nullptr;
         targets.isAlertRelabellingKnown = memberOf(&entry, "alertRelabelings") == nullptr;
         targets.discoveryProblem = findDiscoveryProblem(site, manifest, entry);
@@ -392,10 +389,7 @@ PrometheusSetup readSharedSetup(const ClusterContext& site, const Manifest& mani
 bool lacksConfiguration(const ClusterContext& site, const Manifest& manifest)
 {
     const auto* spec = memberOf(manifest.root.get(), "spec");
-    const auto hasSelector = [&](std::string_view field) {
-        const auto* selector = spec == nullptr ? nullptr : spec->find(field);
-        return selector != nullptr && !selector->isNull();
-    };
+    const auto hasSelector = [&](std::string_view field) { return memberOf(spec, field) != nullptr; };
     constexpr std::array selectors{
         "serviceMonitorSelector", "podMonitorSelector", "probeSelector", "scrapeConfigSelector"};
     return std::ranges::none_of(selectors, hasSelector) &&
