@@ -14,23 +14,6 @@ namespace halab::lint {
 
 namespace {
 
-/// Matches `path` against `pattern`, in which "*" matches any text. A folder matches everything in it.
-bool matchesPathPattern(std::string_view pattern, std::string_view path)
-{
-    while (!pattern.empty() && pattern.front() != '*') {
-        if (path.empty() || path.front() != pattern.front())
-            return false;
-        pattern.remove_prefix(1);
-        path.remove_prefix(1);
-    }
-    if (pattern.empty())
-        return path.empty() || path.front() == '/';
-    for (std::size_t skipped = 0; skipped <= path.size(); ++skipped)
-        if (matchesPathPattern(pattern.substr(1), path.substr(skipped)))
-            return true;
-    return false;
-}
-
 bool isFindingAboutServer(const CheckFinding& finding, const std::string& node, const deploy::Deployment& deployment)
 {
     return isAmongSubjects(node, finding.subjects) ||
@@ -65,7 +48,7 @@ bool isCoveredByCheck(const AcceptEntry& entry, const AcceptScope& scope)
         return false; // The rule cannot be evaluated on files.
     return scope.coversWholeFolder ||
         (!entry.path.empty() && std::ranges::any_of(scope.input.files, [&](const auto& file) {
-            return matchesPathPattern(entry.path, scope.relativePathOf(file.first));
+            return matchesAcceptPattern(entry.path, scope.relativePathOf(file.first));
         }));
 }
 
@@ -127,7 +110,21 @@ Result<std::vector<AcceptEntry>> parseAcceptEntries(std::string_view text, const
     return out;
 }
 
-bool matchesAcceptPattern(std::string_view pattern, std::string_view path) { return matchesPathPattern(pattern, path); }
+bool matchesAcceptPattern(std::string_view pattern, std::string_view path)
+{
+    while (!pattern.empty() && pattern.front() != '*') {
+        if (path.empty() || path.front() != pattern.front())
+            return false;
+        pattern.remove_prefix(1);
+        path.remove_prefix(1);
+    }
+    if (pattern.empty())
+        return path.empty() || path.front() == '/';
+    for (std::size_t skipped = 0; skipped <= path.size(); ++skipped)
+        if (matchesAcceptPattern(pattern.substr(1), path.substr(skipped)))
+            return true;
+    return false;
+}
 
 AcceptResult applyAcceptEntries(
     const std::vector<AcceptEntry>& entries, std::vector<CheckFinding> findings, const AcceptScope& scope)
@@ -139,7 +136,7 @@ AcceptResult applyAcceptEntries(
         bool isAccepted = false;
         for (std::size_t i = 0; i < entries.size(); ++i) {
             const AcceptEntry& entry = entries[i];
-            if (entry.rule != finding.rule || (!entry.path.empty() && !matchesPathPattern(entry.path, path)) ||
+            if (entry.rule != finding.rule || (!entry.path.empty() && !matchesAcceptPattern(entry.path, path)) ||
                 (!entry.node.empty() && !isFindingAboutServer(finding, entry.node, scope.input.deployment)))
                 continue;
             areUsed[i] = isAccepted = true;

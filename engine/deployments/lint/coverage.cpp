@@ -1,6 +1,7 @@
 #include "lint/coverage.h"
 
 #include "base/i18n.h"
+#include "base/text.h"
 #include "lint/files/loaders.h"
 #include "lint/files/unchecked_settings.h"
 #include "lint/network/service_addresses.h"
@@ -239,10 +240,8 @@ std::vector<std::string> describeCheckedGroups(const CheckCoverage& coverage)
 
 std::string describeIncompleteRules(const std::vector<std::string>& rules)
 {
-    std::string names;
-    for (const std::string& rule : rules)
-        names += (names.empty() ? "" : ", ") + rule;
-    return names.empty() ? names : formatText(I18n::tr("Rules that could not be applied in full: %1."), {names});
+    return rules.empty() ? std::string()
+                         : formatText(I18n::tr("Rules that could not be applied in full: %1."), {joined(rules)});
 }
 
 } // namespace halab::lint

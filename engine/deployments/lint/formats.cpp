@@ -13,7 +13,6 @@
 
 #include <algorithm>
 #include <map>
-#include <utility>
 
 namespace halab::lint {
 
@@ -99,11 +98,6 @@ std::string escapeGithubCommand(std::string_view text, bool isProperty)
 /// location, or has no location if the duplicates are in different files.
 std::vector<CheckCoverage::UncheckedGap> mergeDuplicateGaps(const CheckCoverage& coverage)
 {
-    const auto appendUnique = [](std::vector<std::string>& destination, const std::vector<std::string>& additions) {
-        for (const std::string& entry : additions)
-            if (std::ranges::find(destination, entry) == destination.end())
-                destination.push_back(entry);
-    };
     std::vector<CheckCoverage::UncheckedGap> out;
     for (const auto& unchecked : coverage.gaps) {
         const auto duplicate = std::ranges::find_if(out, [&](const CheckCoverage::UncheckedGap& other) {
@@ -114,8 +108,10 @@ std::vector<CheckCoverage::UncheckedGap> mergeDuplicateGaps(const CheckCoverage&
             out.push_back(unchecked);
             continue;
         }
-        appendUnique(duplicate->listed.servers, unchecked.listed.servers);
-        appendUnique(duplicate->rules, unchecked.rules);
+        for (const std::string& server : unchecked.listed.servers)
+            appendUnique(duplicate->listed.servers, server);
+        for (const std::string& rule : unchecked.rules)
+            appendUnique(duplicate->rules, rule);
         if (duplicate->listed.gap.location.file != unchecked.listed.gap.location.file)
             duplicate->listed.gap.location = {};
     }
@@ -330,8 +326,7 @@ std::string renderSarif(const CiReport& report)
 {
     std::vector<const LintRule*> usedRules;
     for (const CheckFinding& finding : report.findings)
-        if (const LintRule* rule = report.lookUpRule(finding.rule);
-            std::ranges::find(usedRules, rule) == usedRules.end())
+        if (const LintRule* rule = report.lookUpRule(finding.rule); !std::ranges::contains(usedRules, rule))
             usedRules.push_back(rule);
     json::Writer out;
     out.beginObject().field("$schema", "https://json.schemastore.org/sarif-2.1.0.json").field("version", "2.1.0");

@@ -82,9 +82,7 @@ std::string durationFlagError(
     const deploy::DeployedServer& server, const deploy::Version& version, const deploy::ServerFlag& flag)
 {
     const Status status = parseAsNodeFlag(server, version, flag);
-    const auto errorContains = [&](std::string_view text) {
-        return status.error().message.find(text) != std::string::npos;
-    };
+    const auto errorContains = [&](std::string_view text) { return status.error().message.contains(text); };
     return !status && (errorContains(" duration ") || errorContains("must be positive")) ? status.error().message + "."
                                                                                          : std::string();
 }
@@ -132,8 +130,7 @@ std::optional<deploy::Version> releaseOf(const deploy::DeployedServer& server)
     if (server.image.empty() || !deploy::hasDirectEntrypoint(server.image))
         return std::nullopt;
     const std::string_view name = std::string_view(server.image).substr(server.image.rfind('/') + 1);
-    const bool isLatest = name.find('@') == std::string_view::npos &&
-        (name.find(':') == std::string_view::npos || name.ends_with(":latest"));
+    const bool isLatest = !name.contains('@') && (!name.contains(':') || name.ends_with(":latest"));
     return isLatest ? std::optional(latestTagVersion) : server.version;
 }
 

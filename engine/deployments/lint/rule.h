@@ -92,6 +92,10 @@ struct LintRule {
 
 /// Returns all rules, those for the most common problems first.
 std::span<const LintRule> rules();
+/// Adds rules that another module checks, so that they are explained, accepted and printed like all others. Skips those
+/// that are already registered. The `extraRules` have no `check` function. Call it before the first call to rules().
+void registerRules(std::span<const LintRule> extraRules);
+
 /// Returns the rule with this ID, or nullptr.
 const LintRule* findRule(std::string_view id);
 /// Returns the rule that has reported `finding`.

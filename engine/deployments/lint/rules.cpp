@@ -1,6 +1,5 @@
 #include "base/i18n.h"
 #include "base/text.h"
-#include "lint/extra_rules.h"
 #include "lint/rule.h"
 #include "lint/rule_table.h"
 

@@ -23,9 +23,6 @@ constexpr std::uint16_t defaultGossipPort = 9094;
 template <class OnVariable, class OnLiteral>
 void scanVariables(std::string_view text, OnVariable onVariable, OnLiteral onLiteral)
 {
-    const auto isNameChar = [](char c) {
-        return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9') || c == '_';
-    };
     while (!text.empty()) {
         const auto dollar = std::min(text.find('$'), text.size());
         onLiteral(text.substr(0, dollar));
@@ -42,7 +39,7 @@ void scanVariables(std::string_view text, OnVariable onVariable, OnLiteral onLit
             onVariable(std::string(text.substr(1, end - 1)));
             text.remove_prefix(end + 1);
         } else {
-            const auto* const stop = std::ranges::find_if_not(text, isNameChar);
+            const auto* const stop = std::ranges::find_if_not(text, isAsciiWordCharacter);
             const auto size = static_cast<std::size_t>(stop - text.begin());
             if (size == 0)
                 onLiteral("$"); // Prometheus does not expand "$(NAME)"
@@ -139,17 +136,13 @@ std::optional<Duration> durationOfFlag(
 bool isAgent(const deploy::DeployedServer& server)
 {
     return server.flag("agent") != nullptr ||
-        std::ranges::any_of(server.flagsNamed("enable-feature"), [](const deploy::SourceValue* features) {
-            return ("," + features->value + ",").find(",agent,") != std::string::npos;
-        });
+        std::ranges::any_of(server.flagsNamed("enable-feature"),
+            [](const deploy::SourceValue* features) { return ("," + features->value + ",").contains(",agent,"); });
 }
 
 bool isContainer(const deploy::DeployedServer& server) { return !server.image.empty(); }
 
-bool isOnHostNetwork(const deploy::DeployedServer& server)
-{
-    return std::ranges::find(server.names, "localhost") != server.names.end();
-}
+bool isOnHostNetwork(const deploy::DeployedServer& server) { return std::ranges::contains(server.names, "localhost"); }
 
 deploy::Tristate expandsExternalLabels(const deploy::DeployedServer& server)
 {
@@ -284,9 +277,8 @@ bool wereAllRulesRead(const deploy::Deployment& deployment)
 
 bool mayReceiveSamples(const deploy::DeployedServer& server)
 {
-    return std::ranges::any_of(server.flags, [](const deploy::ServerFlag& flag) {
-        return (flag.name + flag.value.value).find("-receiver") != std::string::npos;
-    });
+    return std::ranges::any_of(server.flags,
+        [](const deploy::ServerFlag& flag) { return (flag.name + flag.value.value).contains("-receiver"); });
 }
 
 } // namespace halab::lint

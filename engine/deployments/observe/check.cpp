@@ -1,13 +1,11 @@
 #include "observe/check.h"
 
-#include "lint/extra_rules.h"
 #include "lint/linter.h"
 #include "observe/as_deployment.h"
 #include "observe/rules/live_rule.h"
 #include "redact/messages.h"
 
 #include <algorithm>
-#include <tuple>
 
 namespace halab::observe {
 

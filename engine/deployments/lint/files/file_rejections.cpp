@@ -12,7 +12,6 @@
 
 #include <algorithm>
 #include <map>
-#include <set>
 
 namespace halab::lint {
 
@@ -88,8 +87,6 @@ yaml::Node* findOwningKey(const std::vector<LocatedValue>& locatedValues, const 
     return located->key;
 }
 
-bool messageMatches(const LoaderError& error, const Regex& pattern) { return pattern.matches(error.message); }
-
 bool isCausedByPlaceholder(
     const LoaderError& error, const LocatedValue* located, const std::vector<LocatedValue>& locatedValues)
 {
@@ -112,7 +109,7 @@ bool isCausedByPlaceholder(
                                          : deploy::mayBePlaceholder(located->value->scalar);
     const auto isBlamed = [&](const yaml::Node& value) {
         const bool isQuoted = error.message.find(value.scalar) != std::string::npos;
-        return isQuoted ? deploy::mayBePlaceholder(value.scalar) && !messageMatches(error, aboutTemplate)
+        return isQuoted ? deploy::mayBePlaceholder(value.scalar) && !aboutTemplate.matches(error.message)
                         : deploy::hasPlaceholder(value.scalar);
     };
     return std::ranges::any_of(located->value->items, isBlamed) ||
@@ -140,7 +137,7 @@ bool replacePlaceholders(
         }
     if (offending == nullptr || offending->key == nullptr || !offending->isScalar())
         return false;
-    if (!dummyValueFor(offending->name()) && messageMatches(error, hasDefault))
+    if (!dummyValueFor(offending->name()) && hasDefault.matches(error.message))
         offending->key->part = removalMarker;
     return dummyValueFor(offending->name()) || offending->key->part == removalMarker;
 }
@@ -303,7 +300,7 @@ private:
             if (!isBuiltIn)
                 addRejection(
                     node == nullptr ? m_document.location : deploy::locationOf(*node, m_document.location.file),
-                    error.message, uncertainty, isKey || messageMatches(error, aboutKeys),
+                    error.message, uncertainty, isKey || aboutKeys.matches(error.message),
                     key != nullptr ? key->scalar : error.unknownKey);
             // Without an image or version, an unknown top-level key suggests that the file is for another program.
             const bool mayBelongToOtherProgram =
@@ -333,7 +330,7 @@ private:
             *Regex::compile("^(undefined|missing|no) |already|not unique|found multiple|is repeated|must (be "
                             "set|specify)|greater than scrape|but got v1$");
         if (runsUnknownRelease(m_server))
-            return !messageMatches(error, contradiction);
+            return !contradiction.matches(error.message);
         const auto release = findNewerRelease(m_server);
         const auto since = findAnnouncement(m_server.kind, deploy::AnnouncedChange::NewKey, error.unknownKey);
         return release && !error.unknownKey.empty() && (since ? release >= since : isPlausible);
@@ -352,14 +349,14 @@ private:
             return Uncertainty::Placeholder;
         const std::string& key = error.unknownKey;
         const bool isNew = key.empty()
-            ? messageMatches(error, unknown)
+            ? unknown.matches(error.message)
             : !isInvalidInFutureReleases(m_server.kind, key, located != nullptr && located->isTopLevel);
         if (isNotEmulated(error, isNew))
             return Uncertainty::NotEmulated;
-        if ((m_validator.mayBeNewer() && isNew) || (m_hasRemovedKeys && messageMatches(error, missing)))
+        if ((m_validator.mayBeNewer() && isNew) || (m_hasRemovedKeys && missing.matches(error.message)))
             return Uncertainty::LaterRelease;
         // Secrets are often separate values that are passed when the chart is installed.
-        const bool isFromChart = messageMatches(error, missing) &&
+        const bool isFromChart = missing.matches(error.message) &&
             (!m_document.originalText.empty() || m_document.text == yaml::toBlockYaml(*m_document.root));
         return isFromChart ? Uncertainty::CompletedAtDeployment : Uncertainty::None;
     }

@@ -1,7 +1,6 @@
 #include "lint/network/address_resolver.h"
 
 #include "base/ascii.h"
-#include "base/text.h"
 #include "lint/sockets.h"
 
 #include <algorithm>
@@ -444,8 +443,7 @@ bool AddressResolver::mayBeExternalHost(const std::string& site, const std::stri
         return cached->second;
     // Docker also generates longer names: "stack_alertmanager", "project-alertmanager-1".
     const auto isDockerAliasOf = [&](const std::string& name) {
-        return host.ends_with("_" + name) || host.find("-" + name + "-") != std::string::npos ||
-            host.find("_" + name + "_") != std::string::npos;
+        return host.ends_with("_" + name) || host.contains("-" + name + "-") || host.contains("_" + name + "_");
     };
     const auto [first, last] = m_serversBySite.equal_range(site);
     cached->second = m_deployment.mayResolveExternally(site, host) || std::any_of(first, last, [&](const auto& entry) {

@@ -149,8 +149,7 @@ private:
                     [&](const ServerSocket& socket) { return socket.port == port || !socket.isPortKnown; });
         };
         const auto mayStartListener = [&](const std::string& unit) {
-            return unit.find("listen-address") == std::string::npos ||
-                unit.find(":" + std::to_string(port)) != std::string::npos;
+            return !unit.contains("listen-address") || unit.contains(":" + std::to_string(port));
         };
         return std::ranges::any_of(m_view.deployment().servers, mayHavePort) ||
             std::ranges::any_of(m_otherUnits, mayStartListener);

@@ -2,7 +2,6 @@
 
 #include "base/i18n.h"
 #include "base/spelling.h"
-#include "lint/files/typos.h"
 #include "lint/finding_message.h"
 #include "lint/network/one_sided_addresses.h"
 #include "lint/network/service_addresses.h"
@@ -84,8 +83,7 @@ void checkReceiverAddress(const DeploymentView& view, const deploy::DeployedServ
     const ResolvedAddress resolved = resolveForAnyKind(view.addresses(), server, *address);
     // Only Docker's names, which have no dot, are known completely. lab-receiver-left reports the lab's webhook.
     const bool mayExistElsewhere = resolved.obstacle == AddressObstacle::NoServer &&
-        (server.dockerNetworks.empty() || address->value.find('.') != std::string::npos ||
-            address->value == "webhook:8080");
+        (server.dockerNetworks.empty() || address->value.contains('.') || address->value == "webhook:8080");
     const auto isThisAddress = [&](const OneSidedAddress& other) { return other.address.value == address->value; };
     if (resolved.reach == AddressReach::Nothing && !mayExistElsewhere &&
         std::ranges::none_of(findOneSidedAddresses(view, server), isThisAddress)) // which has its own rule

@@ -124,8 +124,7 @@ std::string hostNameInStyleOf(const std::string& target, const deploy::DeployedS
 void checkNoAlertmanagerTargets(const DeploymentView& view, const deploy::DeployedServer& server, RuleReporter& report)
 {
     const auto members = view.deployment().serversOfKind(deploy::ServerKind::Alertmanager);
-    const bool hasAlertmanagerInSite =
-        std::ranges::find(members, server.site, &deploy::DeployedServer::site) != members.end();
+    const bool hasAlertmanagerInSite = std::ranges::contains(members, server.site, &deploy::DeployedServer::site);
     const bool isDesign = view.deployment().hasRealIntervals;
     if (hasAlertmanagerInSite && (isDesign || !view.deployment().isLab) && !view.deployment().isRunning &&
         !server.prometheus->alerts.empty() &&

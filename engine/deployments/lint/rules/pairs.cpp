@@ -13,7 +13,6 @@
 #include "settings/yaml_values.h"
 
 #include <algorithm>
-#include <cctype>
 #include <map>
 #include <set>
 #include <utility>
@@ -46,9 +45,8 @@ std::string maskServerNames(std::string text, const deploy::DeployedServer& a, c
     std::ranges::sort(names, [](const std::string& a, const std::string& b) { return a.size() > b.size(); });
     for (const std::string& name : names) {
         constexpr std::size_t nameLengthMin = 3; // a shorter name could be part of an unrelated word
-        for (auto at = text.find(name); name.size() >= nameLengthMin && at != std::string::npos;
-             at = text.find(name, at + 1))
-            text.replace(at, name.size(), "~");
+        if (name.size() >= nameLengthMin)
+            replaceAll(text, name, "~");
     }
     return text;
 }
@@ -64,10 +62,9 @@ bool areEqualIgnoringServerNames(const std::string& a, const deploy::DeployedSer
 bool areEqualIgnoringServerNames(const PrometheusWorkload& a, const PrometheusWorkload& b,
     const std::set<std::string>& textsA, const std::set<std::string>& textsB)
 {
-    return textsA.size() == textsB.size() &&
-        std::ranges::equal(textsA, textsB, [&](const std::string& x, const std::string& y) {
-            return areEqualIgnoringServerNames(x, a.server, y, b.server);
-        });
+    return std::ranges::equal(textsA, textsB, [&](const std::string& x, const std::string& y) {
+        return areEqualIgnoringServerNames(x, a.server, y, b.server);
+    });
 }
 
 std::string canonicalAlertText(const DeploymentView& view, const deploy::AlertRule& alert)
@@ -445,9 +442,7 @@ std::vector<ScrapePath> findScrapePaths(
 /// `instance` matchers.
 bool maySelectScrapePath(const promql::VectorSelector& selector, const ScrapePath& path)
 {
-    const auto mentionsLabel = [&](std::string_view label) {
-        return path.job->canonicalSettings.find(label) != std::string::npos;
-    };
+    const auto mentionsLabel = [&](std::string_view label) { return path.job->canonicalSettings.contains(label); };
     if (path.job->metricsPath.empty() || mentionsLabel("\"job\"") || mentionsLabel("\"instance\""))
         return true; // the job may override the default job and instance labels
     return mayMatchJob(selector, *path.job) &&

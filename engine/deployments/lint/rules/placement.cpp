@@ -8,7 +8,6 @@
 #include <algorithm>
 #include <array>
 #include <map>
-#include <set>
 
 namespace halab::lint {
 
@@ -153,8 +152,7 @@ bool mayHaveReplicaElsewhere(const DeploymentView& view, const deploy::DeployedS
     if (!server.prometheus)
         return false;
     return std::ranges::any_of(server.prometheus->externalLabels, [](const auto& label) {
-        return label.first.find("replica") != std::string::npos || !label.second.known ||
-            !variablesIn(label.second.value).empty();
+        return label.first.contains("replica") || !label.second.known || !variablesIn(label.second.value).empty();
     });
 }
 

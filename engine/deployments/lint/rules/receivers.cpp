@@ -80,10 +80,7 @@ void checkNobodyIsNotified(const DeploymentView& view, RuleReporter& report)
 }
 
 /// Returns true if `text` has a value that stands for a secret, so that equal texts may hide different values.
-bool hidesValue(const std::string& text)
-{
-    return text.find('<') != std::string::npos || text.find("REPLACE-ME") != std::string::npos;
-}
+bool hidesValue(const std::string& text) { return text.contains('<') || text.contains("REPLACE-ME"); }
 
 void checkRepeatedIntegration(const DeploymentView& view, RuleReporter& report)
 {

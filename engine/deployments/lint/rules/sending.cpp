@@ -106,10 +106,8 @@ bool isOutsideAllMounts(const deploy::DeployedServer& server, const std::string&
         const auto holdsPath = [&](const yaml::Node& secret) {
             return deploy::isTemplate(secret.scalar) || path.starts_with(folder + secret.scalar + "/");
         };
-        return path.starts_with(folder) &&
-            std::ranges::none_of(yaml::itemsOf(yaml::memberOf(spec, "secrets")), holdsPath) &&
-            yaml::itemsOf(yaml::memberOf(spec, "volumeMounts")).empty() &&
-            yaml::itemsOf(yaml::memberOf(spec, "containers")).empty();
+        return path.starts_with(folder) && std::ranges::none_of(yaml::itemsOf(spec, "secrets"), holdsPath) &&
+            yaml::itemsOf(spec, "volumeMounts").empty() && yaml::itemsOf(spec, "containers").empty();
     }
     const auto mayHoldPath = [&](const deploy::ServerFile& file) {
         return (path + "/").starts_with(file.path + "/") ||

@@ -18,8 +18,7 @@ const yaml::Node* findAlertingEntryNode(const deploy::DeployedServer& server, co
     const deploy::ServerFile* file = deploy::configurationFile(server);
     if (file == nullptr || server.isOperatorManaged)
         return nullptr;
-    for (const yaml::Node& node :
-        yaml::itemsOf(yaml::memberOf(yaml::memberOf(file->document.root.get(), "alerting"), "alertmanagers")))
+    for (const yaml::Node& node : yaml::itemsOf(yaml::memberOf(file->document.root.get(), "alerting"), "alertmanagers"))
         if (deploy::locationOf(node, entry.location.file) == entry.location)
             return &node;
     return nullptr;
@@ -35,8 +34,7 @@ deploy::Tristate hasValidLogin(const yaml::Node& client, const yaml::Node& users
     const auto isLiteral = [](const std::string& text) {
         return !text.empty() && text.find_first_of("${<") == std::string::npos;
     };
-    const std::string user = deploy::scalarOf(yaml::memberOf(login, "username"), {}).value,
-                      password = deploy::scalarOf(yaml::memberOf(login, "password"), {}).value;
+    const std::string user = yaml::memberText(login, "username"), password = yaml::memberText(login, "password");
     if (!isLiteral(user) || deploy::isTemplate(yaml::canonicalYaml(users)))
         return deploy::Tristate::Unknown;
     const auto* hash = yaml::memberOf(&users, user);
