@@ -12,8 +12,8 @@ namespace {
 std::vector<std::string> readStringArray(const json::Value& array, std::string_view member = {})
 {
     std::vector<std::string> out;
-    forEachElement(
-        array, [&](const json::Value& item) { out.push_back(member.empty() ? item.text() : item[member].text()); });
+    for (const json::Value& item : elementsOf(array))
+        out.push_back(member.empty() ? item.text() : item[member].text());
     return out;
 }
 
@@ -25,7 +25,6 @@ AlertFact readAlert(const json::Value& alert)
         .startsAt = readTime(alert["startsAt"]).value_or(Time{}),
         .endsAt = readTime(alert["endsAt"]).value_or(Time{}),
         .updatedAt = readTime(alert["updatedAt"]).value_or(Time{}),
-        .generatorUrl = alert["generatorURL"].text(),
         .silencedBy = readStringArray(alert["status"]["silencedBy"]),
         .inhibitedBy = readStringArray(alert["status"]["inhibitedBy"]),
         .receivers = readStringArray(alert["receivers"], "name")};
@@ -34,12 +33,12 @@ AlertFact readAlert(const json::Value& alert)
 std::string formatSilenceMatchers(const json::Value& silence)
 {
     std::string out;
-    forEachElement(silence["matchers"], [&](const json::Value& item) {
+    for (const json::Value& item : elementsOf(silence["matchers"])) {
         const std::string operation =
             std::string(item["isEqual"].boolOr(true) ? "=" : "!") + (item["isRegex"].boolOr(false) ? "~" : "");
         out += (out.empty() ? "" : ", ") + item["name"].text() + (operation == "!" ? "!=" : operation) +
             goQuote(item["value"].text());
-    });
+    }
     return "{" + out + "}";
 }
 
@@ -48,13 +47,13 @@ std::vector<model::Matcher> parseSilenceMatchers(const json::Value& silence)
 {
     using Type = model::Matcher::Type;
     std::vector<model::Matcher> out;
-    forEachElement(silence["matchers"], [&](const json::Value& item) {
+    for (const json::Value& item : elementsOf(silence["matchers"])) {
         const bool isEqual = item["isEqual"].boolOr(true);
         const Type plain = isEqual ? Type::Equal : Type::NotEqual, regex = isEqual ? Type::Regex : Type::NotRegex;
         const Type type = item["isRegex"].boolOr(false) ? regex : plain;
         if (auto matcher = model::Matcher::make(type, item["name"].text(), item["value"].text()))
             out.push_back(std::move(*matcher));
-    });
+    }
     return out.size() == silence["matchers"].size() ? out : std::vector<model::Matcher>();
 }
 
@@ -165,21 +164,20 @@ void readAlertmanagerFacts(const ObservedServer& server, ServerFacts& out)
     recordReadResult(!facts.configuration.empty(), "/api/v2/status", out);
     facts.peerName = status["cluster"]["name"].text();
     facts.clusterStatus = status["cluster"]["status"].text();
-    forEachElement(status["cluster"]["peers"], [&](const json::Value& peer) {
+    for (const json::Value& peer : elementsOf(status["cluster"]["peers"]))
         facts.peers.push_back({.name = peer["name"].text(), .address = peer["address"].text()});
-    });
     out.startedAt = readTime(status["uptime"]);
     if (const auto alerts = server.responseJson("/api/v2/alerts");
         recordReadResult(alerts.array() != nullptr, "/api/v2/alerts", out)) {
         facts.alerts.emplace();
-        forEachElement(
-            alerts, [&](const json::Value& item) { (*facts.alerts)[item["fingerprint"].text()] = readAlert(item); });
+        for (const json::Value& item : elementsOf(alerts))
+            (*facts.alerts)[item["fingerprint"].text()] = readAlert(item);
     }
     if (const auto silences = server.responseJson("/api/v2/silences");
         recordReadResult(silences.array() != nullptr, "/api/v2/silences", out)) {
         facts.silences.emplace();
-        forEachElement(
-            silences, [&](const json::Value& item) { (*facts.silences)[item["id"].text()] = readSilence(item); });
+        for (const json::Value& item : elementsOf(silences))
+            (*facts.silences)[item["id"].text()] = readSilence(item);
     }
     readAlertmanagerMetrics(server, facts, out);
     facts.gossip = extractGossipFacts(server);

@@ -79,8 +79,6 @@ ClusterApiClient::ClusterApiClient(Host& host, ClusterApiClientOptions options)
 {
 }
 
-ClusterApiClient::~ClusterApiClient() = default;
-
 void ClusterApiClient::allow(const ServerAddress& address) { m_queues[address.text()].address = address; }
 
 bool ClusterApiClient::isAllowed(const ServerAddress& address) const { return m_queues.contains(address.text()); }

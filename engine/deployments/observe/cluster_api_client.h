@@ -41,7 +41,6 @@ public:
     using Callback = std::function<void(ServerResponse)>;
 
     explicit ClusterApiClient(Host& host, ClusterApiClientOptions options = {});
-    ~ClusterApiClient();
     ClusterApiClient(const ClusterApiClient&) = delete;
     ClusterApiClient& operator=(const ClusterApiClient&) = delete;
 

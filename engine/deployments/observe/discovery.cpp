@@ -1,6 +1,5 @@
 #include "observe/discovery.h"
 
-#include "host/address.h"
 #include "observe/identity.h"
 
 #include <algorithm>
@@ -12,67 +11,20 @@ namespace {
 
 using deploy::ServerKind;
 
-/// Collects discovered servers, skipping addresses that are already observed or collected.
-class DiscoveredServerList {
-public:
-    explicit DiscoveredServerList(const ClusterObservation& observation)
-        : m_observation(observation)
-    {
-    }
-
-    void add(DiscoveredServer discovered)
-    {
-        const auto hasSameAddress = [&](const auto& other) { return other.address == discovered.address; };
-        if (std::ranges::none_of(m_observation.servers, hasSameAddress) &&
-            std::ranges::none_of(m_servers, hasSameAddress))
-            m_servers.push_back(std::move(discovered));
-    }
-    std::vector<DiscoveredServer> take() { return std::move(m_servers); }
-
-private:
-    const ClusterObservation& m_observation;
-    std::vector<DiscoveredServer> m_servers;
-};
-
-std::string gossipNameOf(const ObservedServer& server)
-{
-    return server.kind == ServerKind::Alertmanager ? server.responseJson("/api/v2/status")["cluster"]["name"].text()
-                                                   : std::string();
-}
-
 /// Returns the names that the queried Alertmanagers have in their gossip cluster.
 std::set<std::string> queriedGossipNames(const ClusterObservation& observation)
 {
     std::set<std::string> out;
     for (const ObservedServer& server : observation.servers)
         if (server.kind == ServerKind::Alertmanager)
-            out.insert(gossipNameOf(server));
+            out.insert(server.responseJson("/api/v2/status")["cluster"]["name"].text());
     return out;
 }
 
-/// Returns true if all Alertmanagers appear to have been queried. `knownNames` holds the gossip names of the queried
-/// Alertmanagers. `activeCount` is the number of Alertmanagers that a Prometheus sends to. The result is true if both
-/// hold:
-/// - Every peer that a server lists is in `knownNames`.
-/// - `activeCount` is at most the number of known names plus the number of unavailable servers.
-bool wereAllAlertmanagersQueried(
-    const ClusterObservation& observation, const std::set<std::string>& knownNames, std::size_t activeCount)
+/// Returns the peers of `server` whose gossip names are not in `knownNames`.
+std::vector<DiscoveredServer> findUnknownPeers(const ObservedServer& server, const std::set<std::string>& knownNames)
 {
-    const auto areAllPeersKnown = [&](const ObservedServer& server) {
-        const auto peers = server.responseJson("/api/v2/status")["cluster"]["peers"];
-        for (std::size_t i = 0; i < peers.size(); ++i)
-            if (!knownNames.contains(peers.at(i)["name"].text()))
-                return false;
-        return true;
-    };
-    const auto unavailableCount =
-        std::ranges::count_if(observation.servers, [](const auto& server) { return !server.isAvailable(); });
-    return knownNames.size() + static_cast<std::size_t>(unavailableCount) >= activeCount &&
-        std::ranges::all_of(observation.servers, areAllPeersKnown);
-}
-
-void addUnknownPeers(const ObservedServer& server, const std::set<std::string>& knownNames, DiscoveredServerList& found)
-{
+    std::vector<DiscoveredServer> out;
     const auto cluster = server.responseJson("/api/v2/status")["cluster"];
     for (std::size_t i = 0; i < cluster["peers"].size(); ++i) {
         const auto& peer = cluster["peers"].at(i);
@@ -84,8 +36,9 @@ void addUnknownPeers(const ObservedServer& server, const std::set<std::string>& 
             .discoveredBy = server.name,
             .isAddressGuessed = true};
         discovered.address.url.host = gossip->first;
-        found.add(std::move(discovered));
+        out.push_back(std::move(discovered));
     }
+    return out;
 }
 
 } // namespace
@@ -145,21 +98,29 @@ std::vector<std::string> unqueriedPeerAddresses(const ClusterObservation& observ
 
 std::vector<DiscoveredServer> discoverServers(const ClusterObservation& observation)
 {
-    DiscoveredServerList found(observation);
+    std::vector<DiscoveredServer> out;
+    const auto addIfNew = [&](const DiscoveredServer& discovered) {
+        if (!std::ranges::contains(observation.servers, discovered.address, &ObservedServer::address) &&
+            !std::ranges::contains(out, discovered.address, &DiscoveredServer::address))
+            out.push_back(discovered);
+    };
     const auto knownNames = queriedGossipNames(observation);
-    const bool arePeersAccountedFor =
-        unqueriedPeerAddresses(observation).size() <= unavailableAlertmanagers(observation).size();
+    const auto unqueriedPeers = unqueriedPeerAddresses(observation);
+    const bool arePeersAccountedFor = unqueriedPeers.size() <= unavailableAlertmanagers(observation).size();
+    const auto unavailableCount =
+        static_cast<std::size_t>(std::ranges::count(observation.servers, false, &ObservedServer::isAvailable));
     for (const ObservedServer& server : observation.servers) {
         const auto active = server.responseJson("/api/v1/alertmanagers")["activeAlertmanagers"];
-        for (std::size_t i = 0;
-             i < active.size() && !wereAllAlertmanagersQueried(observation, knownNames, active.size()); ++i)
+        // An unavailable server may be one of the Alertmanagers that this Prometheus sends to.
+        const bool wereAllQueried = unqueriedPeers.empty() && knownNames.size() + unavailableCount >= active.size();
+        for (std::size_t i = 0; i < active.size() && !wereAllQueried; ++i)
             if (auto address = alertmanagerBaseAddress(active.at(i)["url"].text()))
-                found.add(
+                addIfNew(
                     {.address = std::move(*address), .kind = ServerKind::Alertmanager, .discoveredBy = server.name});
         if (server.kind == ServerKind::Alertmanager && !arePeersAccountedFor)
-            addUnknownPeers(server, knownNames, found);
+            std::ranges::for_each(findUnknownPeers(server, knownNames), addIfNew);
     }
-    return found.take();
+    return out;
 }
 
 } // namespace halab::observe

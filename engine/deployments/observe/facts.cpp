@@ -74,6 +74,12 @@ model::Labels readLabels(const json::Value& value)
     return model::Labels::from({texts.begin(), texts.end()});
 }
 
+const json::Value::Array& elementsOf(const json::Value& array)
+{
+    static const json::Value::Array none;
+    return array.array() != nullptr ? *array.array() : none;
+}
+
 ServerFacts extractFacts(const ObservedServer& server)
 {
     ServerFacts out;

@@ -64,8 +64,6 @@ struct AlertFact {
     /// The PromQL expression of the alert's rule. Empty if the alert was read from an Alertmanager instead of a
     /// Prometheus.
     std::string expression{};
-    /// A URL that points to the Prometheus that last sent the alert. Set only for alerts read from an Alertmanager.
-    std::string generatorUrl{};
     std::vector<std::string> silencedBy{}, inhibitedBy{}, receivers{};
 };
 

@@ -25,12 +25,7 @@ std::optional<Time> readTime(const json::Value& value);
 std::map<std::string, std::string> readStringMap(const json::Value& value);
 model::Labels readLabels(const json::Value& value);
 
-/// Calls `visitor` with each element of `array`. Does nothing if the value is not an array.
-template <class Visitor> void forEachElement(const json::Value& array, Visitor visitor)
-{
-    if (const auto* items = array.array())
-        for (const json::Value& item : *items)
-            visitor(item);
-}
+/// Returns the elements of `array`, or an empty vector if the value is not an array.
+const json::Value::Array& elementsOf(const json::Value& array);
 
 } // namespace halab::observe

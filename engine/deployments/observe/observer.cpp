@@ -52,12 +52,9 @@ ClusterObserver::ClusterObserver(Host& host, ClusterApiClient& client)
 {
 }
 
-ClusterObserver::~ClusterObserver() = default;
-
 bool ClusterObserver::add(const ServerAddress& address, const std::string& discoveredBy, bool isAddressGuessed)
 {
-    const bool isDuplicate =
-        std::ranges::find(m_observation.servers, address, &ObservedServer::address) != m_observation.servers.end();
+    const bool isDuplicate = std::ranges::contains(m_observation.servers, address, &ObservedServer::address);
     if (isDuplicate || m_observation.servers.size() >= serversMax)
         return false;
     m_client.allow(address);

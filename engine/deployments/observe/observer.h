@@ -32,7 +32,6 @@ public:
 
     /// Creates an observer that polls servers through `client`. `client` must outlive the observer.
     ClusterObserver(Host& host, ClusterApiClient& client);
-    ~ClusterObserver();
     ClusterObserver(const ClusterObserver&) = delete;
     ClusterObserver& operator=(const ClusterObserver&) = delete;
 

@@ -91,7 +91,8 @@ std::string formatRuleGroupYaml(const json::Value& group, const std::string& con
     if (const double limit = group["limit"].numberOr(0); limit > 0)
         out += "  limit: " + std::to_string(static_cast<long long>(limit)) + "\n";
     out += "  rules:" + std::string(group["rules"].size() == 0 ? " []" : "") + "\n";
-    forEachElement(group["rules"], [&](const json::Value& rule) { out += formatRuleYaml(rule); });
+    for (const json::Value& rule : elementsOf(group["rules"]))
+        out += formatRuleYaml(rule);
     return out;
 }
 
@@ -99,24 +100,23 @@ void readRules(const ObservedServer& server, PrometheusFacts& facts)
 {
     const auto groups = server.responseJson("/api/v1/rules")["groups"];
     facts.areRulesKnown = groups.array() != nullptr;
-    forEachElement(groups, [&](const json::Value& group) {
+    for (const json::Value& group : elementsOf(groups)) {
         const auto path = group["file"].text();
         auto file = std::ranges::find(facts.rules, path, &ReconstructedRuleFile::path);
         if (file == facts.rules.end())
             file = facts.rules.insert(file, {.path = path, .text = "groups:\n"});
         file->text += formatRuleGroupYaml(group, facts.configuration);
-        forEachElement(group["rules"], [&](const json::Value& rule) {
+        for (const json::Value& rule : elementsOf(group["rules"])) {
             if (rule["health"].text() == "err")
                 facts.failingRules[rule["name"].text()] = rule["lastError"].text();
-            forEachElement(rule["alerts"], [&](const json::Value& alert) {
+            for (const json::Value& alert : elementsOf(rule["alerts"]))
                 facts.alerts.push_back({.labels = readLabels(alert["labels"]),
                     .annotations = readStringMap(alert["annotations"]),
                     .state = alert["state"].text(),
                     .startsAt = readTime(alert["activeAt"]).value_or(Time{}),
                     .expression = rule["query"].text()});
-            });
-        });
-    });
+        }
+    }
 }
 
 /// Strips the API path, which Prometheus includes when it reports the URL of an Alertmanager.
@@ -130,7 +130,7 @@ void readTargetFacts(const ObservedServer& server, PrometheusFacts& facts)
 {
     const auto data = server.responseJson("/api/v1/targets?state=active");
     facts.areTargetsKnown = data["activeTargets"].array() != nullptr;
-    forEachElement(data["activeTargets"], [&](const json::Value& target) {
+    for (const json::Value& target : elementsOf(data["activeTargets"])) {
         auto labels = readStringMap(target["labels"]);
         labels.erase("instance");
         labels.erase("job");
@@ -142,20 +142,20 @@ void readTargetFacts(const ObservedServer& server, PrometheusFacts& facts)
                 .url = target["scrapeUrl"].text(),
                 .health = target["health"].text(),
                 .error = target["lastError"].text()});
-    });
+    }
 }
 
 void readAlertDelivery(const ObservedServer& server, PrometheusFacts& facts, ServerFacts& out)
 {
     const auto active = server.responseJson("/api/v1/alertmanagers")["activeAlertmanagers"];
     facts.areAlertmanagersKnown = recordReadResult(active.array() != nullptr, "/api/v1/alertmanagers", out);
-    forEachElement(active,
-        [&](const json::Value& item) { facts.alertmanagers.push_back(alertmanagerBaseUrl(item["url"].text())); });
-    forEachElement(server.responseJson(recentFailuresPath)["result"], [&](const json::Value& item) {
+    for (const json::Value& item : elementsOf(active))
+        facts.alertmanagers.push_back(alertmanagerBaseUrl(item["url"].text()));
+    const auto failures = server.responseJson(recentFailuresPath);
+    for (const json::Value& item : elementsOf(failures["result"]))
         facts.recentFailures.push_back({.instance = item["metric"]["instance"].text(),
             .integration = item["metric"]["integration"].text(),
             .count = std::strtod(item["value"].at(1).text().c_str(), nullptr)});
-    });
     const auto sent = extractAlertSendCounters(server);
     if (!recordReadResult(sent.has_value(), "/metrics", out))
         return;

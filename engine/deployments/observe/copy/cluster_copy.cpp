@@ -1,5 +1,6 @@
 #include "observe/copy/cluster_copy.h"
 
+#include "base/append_unique.h"
 #include "base/file_path.h"
 #include "base/gotext.h"
 #include "base/i18n.h"
@@ -110,7 +111,7 @@ void ClusterCopyBuilder::addPrometheus(const ObservedServer& observed, ServerFac
         const std::string path =
             joinPath(prometheusFacts.workingDirectory.empty() ? "/etc/prometheus" : prometheusFacts.workingDirectory,
                 "firing-now.yml");
-        prometheusFacts.configuration = withRuleFile(prometheusFacts.configuration, path);
+        prometheusFacts.configuration = withListedFile(prometheusFacts.configuration, "rule_files", path);
         prometheusFacts.rules.push_back({.path = path, .text = std::move(firing)});
     }
     if (facts.lastReloadSucceeded == false)
@@ -134,7 +135,7 @@ void ClusterCopyBuilder::addAlertmanager(const ObservedServer& observed, ServerF
     const auto templates = makeStandInTemplates(configuration);
     const std::string path = "/etc/alertmanager/copied.tmpl";
     if (!templates.empty())
-        configuration = withTemplateFile(configuration, path);
+        configuration = withListedFile(configuration, "templates", path);
     DeployedServer server = toDeploymentServer(observed, facts);
     server.name = allocateNodeName(observed);
     server.names.clear(); // connectServers() assigns the names.
@@ -202,8 +203,7 @@ void ClusterCopyBuilder::assignAlertmanagerUrl(const std::string& url)
             I18n::tr("“%1” leads to %2 here. The servers do not tell which Alertmanager it is."), {url, server->name}));
     }
     const auto port = std::to_string(address->url.portOrDefault());
-    if (std::ranges::find(server->names, address->host()) == server->names.end())
-        server->names.push_back(address->host());
+    appendUnique(server->names, address->host());
     if (server->flag("web.listen-address") == nullptr)
         appendFlag(*server, "web.listen-address", address->host() + ":" + port);
     if (server->flag("web.route-prefix") == nullptr && !address->url.path.empty())

@@ -50,7 +50,8 @@ Status repairSlackBotConfig(edit::YamlEditor& slack)
     return slack.addMembers({}, "api_url: https://slack.com/api/chat.postMessage", {});
 }
 
-/// Puts `path` first in the top-level list `key`.
+} // namespace
+
 std::string withListedFile(const std::string& configuration, const std::string& key, const std::string& path)
 {
     return editConfiguration(configuration, [&](edit::YamlEditor& file) -> Status {
@@ -61,8 +62,6 @@ std::string withListedFile(const std::string& configuration, const std::string& 
         return file.addMembers({}, key + ":\n" + item, {});
     });
 }
-
-} // namespace
 
 std::string makeFiringAlertRules(
     const PrometheusFacts& facts, const std::string& serverName, convert::ClusterNotes& notes)
@@ -94,11 +93,6 @@ std::string editConfiguration(const std::string& configuration, const std::funct
 {
     auto file = edit::YamlEditor::open(configuration, "configuration");
     return file && change(*file) ? edit::textOf(file->lines()) : configuration;
-}
-
-std::string withRuleFile(const std::string& configuration, const std::string& path)
-{
-    return withListedFile(configuration, "rule_files", path);
 }
 
 std::string withoutUnusedDefaults(const std::string& configuration)
@@ -158,11 +152,6 @@ std::string makeStandInTemplates(const std::string& configuration)
         if (!name.starts_with("__") && name.find(".default.") == std::string::npos)
             out += "{{ define \"" + name + "\" }}{{ .Status }}: {{ .CommonLabels.alertname }}{{ end }}\n";
     return out;
-}
-
-std::string withTemplateFile(const std::string& configuration, const std::string& path)
-{
-    return withListedFile(configuration, "templates", path);
 }
 
 } // namespace halab::observe

@@ -30,8 +30,8 @@ inline constexpr std::string_view firingRuleGroupName = "fired when this cluster
 /// rule fires anyway. Returns an empty string if there are no alerts to copy.
 std::string makeFiringAlertRules(
     const PrometheusFacts& facts, const std::string& serverName, convert::ClusterNotes& notes);
-/// Returns the configuration with `path` added to `rule_files`.
-std::string withRuleFile(const std::string& configuration, const std::string& path);
+/// Returns the configuration with `path` as the first item of the top-level list `key`, such as "rule_files".
+std::string withListedFile(const std::string& configuration, const std::string& key, const std::string& path);
 
 /// Returns the configuration without some settings that newer servers print but a lab does not use. The `runtime` and
 /// `otlp` blocks are always removed. The other settings, such as `pagerduty_url`, are removed only if they have their
@@ -46,7 +46,5 @@ std::string withSecretFiles(const std::string& configuration);
 /// template files. Each stand-in prints the status and the alert name. Returns an empty string if no custom template is
 /// used.
 std::string makeStandInTemplates(const std::string& configuration);
-/// Returns the configuration with `path` added to `templates`.
-std::string withTemplateFile(const std::string& configuration, const std::string& path);
 
 } // namespace halab::observe

@@ -1,5 +1,6 @@
 #include "observe/watch/log_collector.h"
 
+#include "base/ascii.h"
 #include "explain/history/correlate.h"
 #include "explain/logs/history_event_parser.h"
 #include "host/vocabulary.h"
@@ -17,13 +18,6 @@ namespace {
 /// The fields of a log line that are shown in addition to its message.
 constexpr std::array displayedLogFields{
     "component", "receiver", "integration", "aggrGroup", "alerts", "attempts", "err"};
-
-std::string lowercaseLogLevel(const explain::LogLine& line)
-{
-    auto level = line.text("level");
-    std::ranges::transform(level, level.begin(), [](char c) { return c >= 'A' && c <= 'Z' ? char(c + 32) : c; });
-    return level;
-}
 
 } // namespace
 
@@ -82,7 +76,7 @@ void LogCollector::addLogLineEvent(const std::string& member, const explain::Sav
     event.at = saved.line.at;
     event.node = member;
     event.kind = kind::log;
-    event.fields = {{"level", lowercaseLogLevel(saved.line)}, {"msg", saved.line.text("msg")}};
+    event.fields = {{"level", lowerAscii(saved.line.text("level"))}, {"msg", saved.line.text("msg")}};
     for (const char* key : displayedLogFields)
         if (auto value = saved.line.text(key); !value.empty())
             event.fields.emplace_back(key, redact::redactLogText(value));

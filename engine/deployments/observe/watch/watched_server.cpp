@@ -28,14 +28,6 @@ constexpr char processStartMetric[] = "process_start_time_seconds";
 
 Time readTimeOrEpoch(const json::Value& text) { return readTime(text).value_or(Time{}); }
 
-/// Calls `visitor` with the parsed response for `path`. Does nothing if it could not be read.
-void visitResponseJson(
-    const ObservedServer& server, std::string_view path, const std::function<void(const json::Value&)>& visitor)
-{
-    if (const auto value = server.responseJson(path); !value.isNull())
-        visitor(value);
-}
-
 /// Records in `out` whether `topic` could be read from the server, and the reason if it could not. A topic is a part of
 /// the server's state, such as its alerts. Returns `isRead`.
 bool recordTopicResult(
@@ -61,35 +53,34 @@ void updateStartTime(Time start, WatchedServer& out)
 void readRuleAlerts(const json::Value& data, WatchedServer& out)
 {
     out.alerts.clear();
-    forEachElement(data["alerts"], [&out](const json::Value& item) {
+    for (const json::Value& item : elementsOf(data["alerts"])) {
         const auto labels = readLabels(item["labels"]);
         out.alerts[model::fingerprintText(labels.fingerprint())] = {.labels = labels,
             .isFiring = item["state"].text() == "firing",
             .activeSince = readTimeOrEpoch(item["activeAt"])};
-    });
+    }
 }
 
 void readWatchedTargets(const json::Value& data, WatchedPrometheus& out)
 {
     out.targets.clear();
-    forEachElement(data["activeTargets"], [&out](const json::Value& item) {
+    for (const json::Value& item : elementsOf(data["activeTargets"])) {
         if (item["health"].text() == "unknown") // not scraped yet
-            return;
+            continue;
         out.targets[item["scrapeUrl"].text()] = {.job = item["labels"]["job"].text(),
             .instance = item["labels"]["instance"].text(),
             .isUp = item["health"].text() == "up",
             .error = item["lastError"].text(),
             .scrapedAt = readTimeOrEpoch(item["lastScrape"])};
-    });
+    }
 }
 
 void readScrapedStartTimes(const json::Value& data, WatchedPrometheus& out)
 {
     out.scrapedStartTimes.clear();
-    forEachElement(data["result"], [&out](const json::Value& item) {
+    for (const json::Value& item : elementsOf(data["result"]))
         out.scrapedStartTimes[item["metric"]["instance"].text()] =
             std::strtod(item["value"].at(1).text().c_str(), nullptr);
-    });
 }
 
 void updatePrometheusState(const ObservedServer& server, WatchedServer& out)
@@ -107,13 +98,13 @@ void updatePrometheusState(const ObservedServer& server, WatchedServer& out)
     if (const auto data = server.responseJson(targetsEndpoint);
         recordTopicResult(!data.isNull(), WatchTopic::Targets, server, targetsEndpoint, out))
         readWatchedTargets(data, state);
-    visitResponseJson(server, alertmanagersEndpoint, [&](const json::Value& data) {
+    if (const auto data = server.responseJson(alertmanagersEndpoint); !data.isNull()) {
         state.alertmanagers.clear();
-        forEachElement(data["activeAlertmanagers"],
-            [&](const json::Value& item) { state.alertmanagers.insert(item["url"].text()); });
-    });
-    visitResponseJson(
-        server, startTimesQueryPath, [&](const json::Value& data) { readScrapedStartTimes(data, state); });
+        for (const json::Value& item : elementsOf(data["activeAlertmanagers"]))
+            state.alertmanagers.insert(item["url"].text());
+    }
+    if (const auto data = server.responseJson(startTimesQueryPath); !data.isNull())
+        readScrapedStartTimes(data, state);
     if (auto sent = extractAlertSendCounters(server);
         recordTopicResult(sent.has_value(), WatchTopic::Counters, server, metricsEndpoint, out))
         state.sendCounters = std::move(*sent);
@@ -133,23 +124,23 @@ void readAlertmanagerStatus(const json::Value& data, WatchedServer& out)
     state.gossipName = data["cluster"]["name"].text();
     state.clusterStatus = data["cluster"]["status"].text();
     state.peers.clear();
-    forEachElement(data["cluster"]["peers"],
-        [&state](const json::Value& peer) { state.peers[peer["name"].text()] = peer["address"].text(); });
+    for (const json::Value& peer : elementsOf(data["cluster"]["peers"]))
+        state.peers[peer["name"].text()] = peer["address"].text();
     updateIntegrations(data["config"]["original"].text(), state);
 }
 
 void readAlertGroups(const json::Value& list, WatchedAlertmanager& out)
 {
     out.groups.clear();
-    forEachElement(list, [&out](const json::Value& item) {
+    for (const json::Value& item : elementsOf(list)) {
         auto& group = out.groups.emplace_back();
         group.labels = readLabels(item["labels"]).toString();
         group.receiver = item["receiver"]["name"].text();
-        forEachElement(item["alerts"], [&group](const json::Value& alert) {
+        for (const json::Value& alert : elementsOf(item["alerts"])) {
             if (alert["status"]["state"].text() != "suppressed")
                 group.alerts.insert(alert["fingerprint"].text());
-        });
-    });
+        }
+    }
 }
 
 void updateAlertmanagerState(const ObservedServer& server, WatchedServer& out)
@@ -174,16 +165,8 @@ void updateAlertmanagerState(const ObservedServer& server, WatchedServer& out)
                 .inhibitedBy = alert.inhibitedBy,
                 .receivers = alert.receivers};
     }
-    if (recordTopicResult(reported.silences.has_value(), WatchTopic::Silences, server, silencesEndpoint, out)) {
-        state.silences.clear();
-        for (const auto& [id, silence] : *reported.silences)
-            state.silences[id] = {.matchers = silence.matchers,
-                .state = silence.state,
-                .createdBy = silence.createdBy,
-                .comment = silence.comment,
-                .updatedAt = silence.updatedAt,
-                .endsAt = silence.endsAt};
-    }
+    if (recordTopicResult(reported.silences.has_value(), WatchTopic::Silences, server, silencesEndpoint, out))
+        state.silences = *reported.silences;
     if (recordTopicResult(
             !facts.unreadPaths.contains(metricsEndpoint), WatchTopic::Counters, server, metricsEndpoint, out))
         state.notifications = reported.notifications;

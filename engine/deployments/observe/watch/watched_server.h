@@ -38,12 +38,6 @@ struct WatchedTarget {
     Time scrapedAt{};
 };
 
-struct WatchedSilence {
-    /// The silence's fields as text. `matchers` looks like {alertname="InstanceDown"}, and `state` like "active".
-    std::string matchers, state, createdBy, comment;
-    Time updatedAt{}, endsAt{};
-};
-
 /// An aggregation group: the alerts that a receiver gets in one notification.
 struct WatchedAlertGroup {
     std::string labels, receiver; ///< The group labels, such as {job="app"}, and the receiver name.
@@ -67,7 +61,7 @@ struct WatchedAlertmanager {
     /// The gossip address of every Alertmanager in the cluster, including this server, keyed by gossip name. The map's
     /// order equals the order of the peer positions.
     std::map<std::string, std::string> peers;
-    std::map<std::string, WatchedSilence> silences; ///< The Alertmanager's silences, keyed by silence ID.
+    std::map<std::string, SilenceFact> silences; ///< The Alertmanager's silences, keyed by silence ID.
     std::vector<WatchedAlertGroup> groups;
     /// The notification counters, keyed by integration type, such as "webhook".
     std::map<std::string, NotificationCounters> notifications;
