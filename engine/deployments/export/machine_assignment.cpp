@@ -41,8 +41,7 @@ void addDesignedMachines(ExportPlan& plan)
     for (const ServerGroup* group : {&plan.prometheus, &plan.alertmanager})
         for (const PlannedServer& member : group->members)
             if (auto placement = designedPlacement(member); !placement.machine.empty() &&
-                std::ranges::find(plan.machinePlacements, placement.machine, &deploy::ServerPlacement::machine) ==
-                    plan.machinePlacements.end())
+                !std::ranges::contains(plan.machinePlacements, placement.machine, &deploy::ServerPlacement::machine))
                 plan.machinePlacements.push_back(std::move(placement));
     const auto sortKey = [](const deploy::ServerPlacement& placement) {
         return std::pair(placement.machine.size(), placement.machine);

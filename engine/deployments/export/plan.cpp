@@ -1,15 +1,14 @@
 #include "export/plan.h"
 
+#include "base/ascii.h"
 #include "base/hash.h"
 #include "base/text.h"
-#include "base/url.h"
 #include "deploy/paths.h"
 #include "deploy/setups.h"
 #include "deploy/yaml_editor.h"
 #include "export/configuration/heartbeat_routes.h"
 #include "export/configuration/pair_needs.h"
 #include "export/file_index.h"
-#include "lint/server_facts.h"
 
 #include <algorithm>
 #include <cctype>
@@ -23,10 +22,7 @@ namespace {
 /// Returns whether `name` can be used unescaped in a shell, in a URL and as a host name.
 bool isPlainName(std::string_view name)
 {
-    const auto isPlain = [](char c) {
-        return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9') || c == '-' || c == '.' ||
-            c == '_';
-    };
+    const auto isPlain = [](char c) { return isAsciiWordCharacter(c) || c == '-' || c == '.'; };
     return !name.empty() && name.size() <= 63 && name.front() != '-' && std::ranges::all_of(name, isPlain);
 }
 
@@ -193,12 +189,6 @@ std::map<std::string, std::string> auxiliaryFileTexts(const deploy::DeployedServ
         if (const deploy::ServerFile* file = fileNamedByFlag(server, kind.flag))
             out[std::string(kind.flag)] = file->document.text;
     return out;
-}
-
-void addNoteOnce(std::vector<std::string>& notes, const std::string& note)
-{
-    if (!std::ranges::contains(notes, note))
-        notes.push_back(note);
 }
 
 std::string ExportPlan::machineHost(std::size_t machine) const

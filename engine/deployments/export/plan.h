@@ -335,7 +335,6 @@ std::string programName(deploy::ServerKind kind);
 const deploy::ServerFile* fileNamedByFlag(const deploy::DeployedServer& server, std::string_view flag);
 /// Returns the texts of a server's files other than its main configuration, for comparison with another replica.
 std::map<std::string, std::string> auxiliaryFileTexts(const deploy::DeployedServer& server);
-void addNoteOnce(std::vector<std::string>& notes, const std::string& note);
 /// Returns the server's configuration file, or nullptr if its content is unavailable.
 const deploy::ServerFile* mainConfigFile(const deploy::DeployedServer& server);
 /// Returns the files that the configuration `main` refers to, except secret files.

@@ -30,8 +30,7 @@ ScrapeProfile scrapeProfileOf(const deploy::Deployment& deployment, const deploy
     const deploy::ServerFile* main = mainConfigFile(server);
     if (main == nullptr)
         return out;
-    out.labels =
-        yaml::stringMapOf(yaml::memberOf(yaml::memberOf(main->document.root.get(), "global"), "external_labels"));
+    out.labels = yaml::stringMapOf(yaml::memberAt(main->document.root.get(), "global.external_labels"));
     const auto add = [&](const std::string& address) {
         const std::string host = lint::parseHostAndPort(address).host;
         const bool isMonitoringServer =

@@ -1,5 +1,6 @@
 #include "export/target.h"
 
+#include "base/append_unique.h"
 #include "base/i18n.h"
 #include "base/text.h"
 #include "deploy/secrets.h"
@@ -85,7 +86,7 @@ std::vector<std::string> findNewErrors(const deploy::Deployment& input, const de
             before = lint::checkDeployment(source);
         }
         if (std::ranges::find(*before, finding.rule, &lint::CheckFinding::rule) == before->end())
-            addNoteOnce(out, finding.location.file + ": " + finding.message);
+            appendUnique(out, finding.location.file + ": " + finding.message);
     }
     return out;
 }
@@ -117,7 +118,7 @@ std::vector<std::string> findCorrectedFaults(
     for (const lint::CheckFinding& finding : lint::checkDeployment(source))
         if (finding.severity != lint::Severity::Hint &&
             std::ranges::count(exportFindings, finding.rule, &lint::CheckFinding::rule) == 0)
-            addNoteOnce(out, finding.message);
+            appendUnique(out, finding.message);
     return out;
 }
 
@@ -180,7 +181,7 @@ void reportOmittedServices(const deploy::Deployment& input, const ExportPlan& pl
 {
     for (const deploy::DeployedServer* service : input.serversOfKind(deploy::ServerKind::Other))
         if (!plan.hasLabNodes && (service->name != plan.labReceiverHost || !usesLabReceiver(plan)))
-            addNoteOnce(out.omittedServices, service->baseName());
+            appendUnique(out.omittedServices, service->baseName());
     if (!out.omittedServices.empty())
         out.omissionNotes.push_back(joined(out.omittedServices, ", ", markdownCode) +
             ": the export has only Prometheus servers and Alertmanagers. Keep your own files for the other services, "

@@ -1,6 +1,7 @@
 // Prepares alertmanager.yml and its templates for an export. Keeps the user's text, and adds production timings.
 
 #include "alertmanager/defaults.h"
+#include "base/append_unique.h"
 #include "base/durations.h"
 #include "base/edit/yaml_nodes.h"
 #include "deploy/sources/kubernetes/operator/operator_keys.h"
@@ -19,7 +20,6 @@
 
 #include <algorithm>
 #include <array>
-#include <functional>
 #include <utility>
 
 namespace halab::exports {
@@ -53,12 +53,6 @@ route: {group_by: [], group_wait: 30s, group_interval: 5m, repeat_interval: 4h, 
 inhibit_rules: []
 templates: []
 )";
-
-Duration durationAt(const deploy::YamlEditor& file, const deploy::YamlPath& path, Duration fallback)
-{
-    const yaml::Node* value = file.at(path);
-    return value != nullptr ? parseDuration(value->scalar).value_or(fallback) : fallback;
-}
 
 /// Writes `value` into each heartbeat route below `route` that inherits `key` from it.
 Status pinHeartbeatInterval(deploy::YamlEditor& file, const HeartbeatRouting& heartbeats, const deploy::YamlPath& route,
@@ -101,7 +95,7 @@ Status applyProductionTimings(deploy::YamlEditor& file, const ExportPlan& plan, 
     for (const RouteTiming& timing : routeTimings) {
         const deploy::YamlPath path{"route", std::string(timing.key)};
         const Duration recommended = timing.productionValue;
-        const Duration current = durationAt(file, path, recommended);
+        const Duration current = deploy::durationOf(file.at(path)).value_or(recommended);
         const bool exceedsRetention = timing.key == "repeat_interval" && current >= retentionDuration;
         const bool isLabTiming = plan.isLab && current < recommended && current < realisticIntervalMin;
         if (!isLabTiming && !exceedsRetention)
@@ -127,13 +121,12 @@ Status raiseGroupIntervals(deploy::YamlEditor& file, const ExportPlan& plan, con
 {
     const deploy::YamlPath interval = route / "group_interval", list = route / "routes";
     const bool isPreserved = !plan.isLab && heartbeats.routes.contains(route);
-    const auto longer =
-        lengthenGroupInterval(durationAt(file, interval, minutes{5}), plan.alertmanager.size(), peerTimeout);
+    const Duration current = deploy::durationOf(file.at(interval)).value_or(minutes{5});
+    const auto longer = lengthenGroupInterval(current, plan.alertmanager.size(), peerTimeout);
     if (!isPreserved && file.at(interval) != nullptr && longer)
         HALAB_TRY(file.replace(interval, formatDuration(plan.isLab ? deploy::recommended::groupInterval : *longer),
             reasons::groupInterval));
-    const std::size_t count = file.at(list) != nullptr ? file.at(list)->items.size() : 0;
-    for (std::size_t i = 0; i < count; ++i)
+    for (std::size_t i = 0; i < yaml::itemsOf(file.at(list)).size(); ++i)
         HALAB_TRY(raiseGroupIntervals(file, plan, heartbeats, list / i, peerTimeout));
     return {};
 }
@@ -166,7 +159,7 @@ Status routeFailedNotifications(deploy::YamlEditor& file, ExportPlan& plan, cons
     const auto second = chooseSecondReceiver(*server.alertmanager, labels, heartbeats.receivers);
     if (!second || file.at({"route", "routes"}) == nullptr) // a merge key may bring the routes
         return {};
-    addNoteOnce(plan.changeNotes,
+    appendUnique(plan.changeNotes,
         "Alertmanager: if notifications by " + markdownCode(second->conditions.at(integrationLabel)) + " fail, " +
             markdownCode(second->name) + " also gets the alert " + markdownCode(alert) + ", because " +
             markdownCode(second->firstReceiver) + " may be the receiver that fails.");
@@ -187,7 +180,7 @@ void commentOutKeysRefusedByOperator(deploy::AnnotatedLines& lines, ExportPlan& 
             : std::nullopt;
         if (!element)
             return;
-        addNoteOnce(plan.omissionNotes,
+        appendUnique(plan.omissionNotes,
             markdownCode(key->scalar) +
                 " in alertmanager.yml: the chart's operator does not know it, so it was taken out. The target "
                 "`operator` keeps it.");
@@ -246,11 +239,10 @@ bool peerWaitFitsGroupIntervals(const deploy::DeployedServer& alertmanager, std:
     constexpr Duration defaultTimeout = alertmanager::defaultPeerTimeout;
     const Duration timeout =
         lint::durationOfFlag(alertmanager, "cluster.peer-timeout", defaultTimeout).value_or(defaultTimeout);
-    const std::function<bool(const deploy::DeployedRoute&)> fits = [&](const deploy::DeployedRoute& route) {
-        return !lengthenGroupInterval(route.groupInterval, clusterSize, timeout) &&
-            std::ranges::all_of(route.routes, fits);
+    const auto fits = [&](const deploy::DeployedRoute* route) {
+        return !lengthenGroupInterval(route->groupInterval, clusterSize, timeout);
     };
-    return !alertmanager.alertmanager || fits(alertmanager.alertmanager->route);
+    return !alertmanager.alertmanager || std::ranges::all_of(alertmanager.alertmanager->route.flattened(), fits);
 }
 
 Status planAlertmanagerFiles(const deploy::Deployment& deployment, ExportPlan& plan)

@@ -1,6 +1,6 @@
 // Decides which command-line flags of a deployment are carried over to its export.
 
-#include "alertmanager/options.h"
+#include "base/append_unique.h"
 #include "base/text.h"
 #include "deploy/upstream_releases.h"
 #include "export/plan.h"
@@ -11,6 +11,7 @@
 #include <array>
 #include <functional>
 #include <set>
+#include <span>
 
 namespace halab::exports {
 
@@ -73,11 +74,10 @@ FlagRule findFlagRule(deploy::ServerKind kind, std::string_view flag)
     const auto matches = [baseName](const FlagRule& candidate) {
         return candidate.isPrefix ? baseName.starts_with(candidate.name) : baseName == candidate.name;
     };
-    const auto firstMatch = [&](const auto& rules) {
-        const auto* found = std::ranges::find_if(rules, matches);
-        return found == rules.end() ? FlagRule{baseName} : *found;
-    };
-    return kind == deploy::ServerKind::Prometheus ? firstMatch(prometheusFlagRules) : firstMatch(alertmanagerFlagRules);
+    using Rules = std::span<const FlagRule>;
+    const Rules rules = kind == deploy::ServerKind::Prometheus ? Rules(prometheusFlagRules) : alertmanagerFlagRules;
+    const auto found = std::ranges::find_if(rules, matches);
+    return found == rules.end() ? FlagRule{baseName} : *found;
 }
 
 /// Values of --enable-feature that the export drops without a warning. Each is empty, specific to HA Lab, set by the
@@ -186,10 +186,7 @@ void planArguments(
             return member.server == nullptr || std::ranges::any_of(member.server->flags, isSameFlag);
         });
     };
-    const auto add = [&](const std::string& argument) {
-        if (std::ranges::find(group.arguments, argument) == group.arguments.end())
-            group.arguments.push_back(argument);
-    };
+    const auto add = [&](const std::string& argument) { appendUnique(group.arguments, argument); };
     for (const PlannedServer& member : group.members) {
         if (member.server == nullptr)
             continue;
@@ -206,7 +203,7 @@ void planArguments(
                 reportOmission("`" + text + "`: " + reason);
             else if (rule.action == FlagRule::Action::SetByTarget ||
                 (rule.isSetByKubernetesTargets && platform.isKubernetes) ||
-                std::ranges::find(group.arguments, text) != group.arguments.end())
+                std::ranges::contains(group.arguments, text))
                 continue;
             else if (!flag.value.known)
                 reportOmission("`" + text + "`: your files do not give its value. Add the flag by hand.");

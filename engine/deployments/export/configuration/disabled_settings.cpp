@@ -29,18 +29,6 @@ LinePosition linePositionOf(const deploy::AnnotatedLines& lines, const yaml::Nod
     return {.line = line, .byte = lines[line].text.size() - rest.size()};
 }
 
-void changeLine(deploy::AnnotatedLine& line, std::string text, const deploy::EditReason& reason)
-{
-    if (line.text == text)
-        return;
-    if (line.origin == deploy::AnnotatedLine::Origin::Unchanged) {
-        line.origin = deploy::AnnotatedLine::Origin::Changed;
-        line.originalText = line.text;
-    }
-    line.text = std::move(text);
-    line.reason = reason;
-}
-
 /// Deletes an element of a YAML flow collection, and one adjacent comma. The element cannot be commented out, because
 /// that would also disable the rest of the line.
 void removeFlowElement(deploy::AnnotatedLines& lines, LinePosition begin, const deploy::EditReason& reason)
@@ -105,6 +93,18 @@ void commentOutBlock(deploy::AnnotatedLines& lines, LinePosition begin, bool isL
 }
 
 } // namespace
+
+void changeLine(deploy::AnnotatedLine& line, std::string text, const deploy::EditReason& reason)
+{
+    if (line.text == text)
+        return;
+    if (line.origin == deploy::AnnotatedLine::Origin::Unchanged) {
+        line.origin = deploy::AnnotatedLine::Origin::Changed;
+        line.originalText = line.text;
+    }
+    line.text = std::move(text);
+    line.reason = reason;
+}
 
 std::optional<YamlElement> findElementByKey(
     const yaml::Node& node, const std::function<bool(const yaml::Node& key)>& matches)

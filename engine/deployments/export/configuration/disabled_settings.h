@@ -22,6 +22,8 @@ struct YamlElement {
 std::optional<YamlElement> findElementByKey(
     const yaml::Node& node, const std::function<bool(const yaml::Node& key)>& matches);
 
+/// Gives `line` another text, and marks it as changed unless it was added.
+void changeLine(deploy::AnnotatedLine& line, std::string text, const deploy::EditReason& reason);
 /// Comments out the element, or deletes it if its parent is in flow style. `element` must be parsed from `lines`.
 void disableElement(deploy::AnnotatedLines& lines, const YamlElement& element, const deploy::EditReason& reason);
 

@@ -1,7 +1,8 @@
 // Replaces DNS discovery of the exported servers with static targets. Names such as a Swarm's "tasks.alertmanager" or a
 // headless Service do not resolve outside their original platform.
 
-#include "base/url.h"
+#include "base/text.h"
+#include "base/yaml_access.h"
 #include "export/plan.h"
 #include "lint/server_facts.h"
 
@@ -78,24 +79,18 @@ std::string replaceDnsDiscovery(const ExportPlan& plan, const std::string& text)
     if (!root || text.find("dns_sd_configs") == std::string::npos)
         return text;
     std::vector<std::pair<const yaml::Member*, std::string>> replacements;
-    const yaml::Node* alerting = root->find("alerting");
-    for (const yaml::Node* list :
-        {alerting == nullptr ? nullptr : alerting->find("alertmanagers"), root->find("scrape_configs")})
-        for (std::size_t i = 0; list != nullptr && i < list->items.size(); ++i)
-            for (const yaml::Member& member : list->items[i].members)
-                if (member.key.scalar == "dns_sd_configs" && list->items[i].find("static_configs") == nullptr)
+    for (const char* list : {"alerting.alertmanagers", "scrape_configs"})
+        for (const yaml::Node& entry : yaml::itemsOf(yaml::memberAt(&*root, list)))
+            for (const yaml::Member& member : entry.members)
+                if (member.key.scalar == "dns_sd_configs" && entry.find("static_configs") == nullptr)
                     if (auto targets = resolveDnsTargets(plan, member.value); !targets.empty())
                         replacements.emplace_back(&member, std::move(targets));
     std::ranges::sort(
         replacements, std::greater{}, [](const auto& replacement) { return replacement.first->key.line; });
-    std::vector<std::string> lines;
-    for (const deploy::AnnotatedLine& line : deploy::linesOf(text))
-        lines.push_back(line.text);
+    auto lines = deploy::splitLines(text);
     for (const auto& [member, targets] : replacements)
         replaceWithStaticConfigs(lines, *member, targets);
-    std::string out;
-    for (const std::string& line : lines)
-        out += line + "\n";
+    const std::string out = joined(lines, "\n") + "\n";
     return yaml::load(out, {}, yaml::Dialect::GoV2) ? out : text;
 }
 

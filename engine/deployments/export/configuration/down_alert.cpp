@@ -2,7 +2,6 @@
 // `up` series in which that server's value drops to 0.
 
 #include "export/configuration/pair_needs.h"
-#include "export/configuration/target_selector.h"
 #include "export/plan.h"
 #include "promql/engine.h"
 #include "settings/static_targets.h"
@@ -51,8 +50,7 @@ public:
             return {};
         const auto before = evaluate(*parsed, outageStart - std::chrono::seconds{15});
         auto after = evaluate(*parsed, outageEvaluationTime);
-        std::erase_if(
-            after, [&](const model::Labels& labels) { return std::ranges::find(before, labels) != before.end(); });
+        std::erase_if(after, [&](const model::Labels& labels) { return std::ranges::contains(before, labels); });
         return after;
     }
 

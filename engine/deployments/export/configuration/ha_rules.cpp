@@ -10,7 +10,6 @@
 
 #include <algorithm>
 #include <array>
-#include <functional>
 #include <set>
 #include <span>
 
@@ -196,19 +195,16 @@ std::set<std::string> collectSeverities(const deploy::Deployment& deployment)
         if (value != "none" && value != "info" && value.find_first_of("{$") == std::string::npos && !value.empty())
             out.insert(value);
     };
-    const std::function<void(const deploy::DeployedRoute&)> addFromRoute = [&](const deploy::DeployedRoute& route) {
-        for (const model::Matcher& matcher : route.matchers)
-            if (matcher.name() == "severity" && matcher.type() == model::Matcher::Type::Equal)
-                add(matcher.value());
-        std::ranges::for_each(route.routes, addFromRoute);
-    };
     for (const deploy::DeployedServer& server : deployment.servers) {
         for (const deploy::AlertRule& alert :
             server.prometheus ? server.prometheus->alerts : std::vector<deploy::AlertRule>())
             if (const auto severity = alert.labels.find("severity"); severity != alert.labels.end())
                 add(severity->second);
         if (server.alertmanager)
-            addFromRoute(server.alertmanager->route);
+            for (const deploy::DeployedRoute* route : server.alertmanager->route.flattened())
+                for (const model::Matcher& matcher : route->matchers)
+                    if (matcher.name() == "severity" && matcher.type() == model::Matcher::Type::Equal)
+                        add(matcher.value());
     }
     return out;
 }

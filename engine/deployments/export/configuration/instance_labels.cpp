@@ -1,12 +1,12 @@
 // Keeps the label `instance` of a server whose address changes in an export. On Debian, the files have IP addresses so
 // that no alert depends on name resolution, and the label keeps the server's name.
 
-#include "base/edit/yaml_nodes.h"
 #include "base/text.h"
+#include "base/yaml_access.h"
 #include "export/configuration/prometheus_edits.h"
 #include "export/configuration/reasons.h"
-#include "lint/expressions.h"
 #include "lint/server_facts.h"
+#include "promql/ast.h"
 #include "promql/engine.h"
 
 #include <algorithm>
@@ -21,28 +21,21 @@ void addInstanceMatchers(const std::vector<model::Matcher>& matchers, std::vecto
         matchers, std::back_inserter(out), [](const model::Matcher& matcher) { return matcher.name() == "instance"; });
 }
 
-void addInstanceMatchers(const deploy::DeployedRoute& route, std::vector<model::Matcher>& out)
-{
-    addInstanceMatchers(route.matchers, out);
-    for (const deploy::DeployedRoute& child : route.routes)
-        addInstanceMatchers(child, out);
-}
-
 /// Returns the matchers for `instance` in the user's alerting rules and routes.
 std::vector<model::Matcher> findInstanceMatchers(const PrometheusConfigEditor& editor)
 {
     std::vector<model::Matcher> out;
     for (std::size_t i = 0; editor.server.prometheus && i < editor.server.prometheus->alerts.size(); ++i) {
         const deploy::AlertRule& rule = editor.server.prometheus->alerts[i];
-        const bool mayHaveMatcher =
-            rule.expression.value.find("instance") != std::string::npos && !isAddedAlert(rule.name.value);
+        const bool mayHaveMatcher = rule.expression.value.contains("instance") && !isAddedAlert(rule.name.value);
         if (const auto expression = mayHaveMatcher ? promql::parseOfAnyRelease(rule.expression.value) : nullptr)
             for (const promql::VectorSelector* selector : promql::allSelectors(*expression))
                 addInstanceMatchers(selector->matchers, out);
     }
     for (const deploy::DeployedServer& server : editor.deployment.servers)
         if (server.alertmanager)
-            addInstanceMatchers(server.alertmanager->route, out);
+            for (const deploy::DeployedRoute* route : server.alertmanager->route.flattened())
+                addInstanceMatchers(route->matchers, out);
     return out;
 }
 

@@ -5,7 +5,6 @@
 #include "base/gotext.h"
 #include "base/regex.h"
 #include "base/text.h"
-#include "base/url.h"
 #include "export/configuration/reasons.h"
 #include "export/review/missing_values.h"
 #include "lint/heartbeats.h"
@@ -172,6 +171,13 @@ std::set<std::string> listConnectedAddresses(const yaml::Node& configuration)
     std::set<std::string> out;
     collectAddresses(configuration, {}, out);
     return out;
+}
+
+std::optional<Duration> lengthenGroupInterval(Duration groupInterval, std::size_t clusterSize, Duration peerTimeout)
+{
+    const std::int64_t waitingPeers = std::max<std::int64_t>(static_cast<std::int64_t>(clusterSize) - 1, 0);
+    const Duration wait = waitingPeers * peerTimeout;
+    return groupInterval > wait ? std::nullopt : std::optional(2 * wait);
 }
 
 } // namespace halab::exports

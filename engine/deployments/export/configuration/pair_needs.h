@@ -34,6 +34,11 @@ std::set<std::string> listOwnAlertNames(const deploy::PrometheusSetup& setup);
 /// Returns `name`, with a prefix if it is taken. Routes, silences and inhibitions go by name.
 std::string chooseAlertName(std::string name, const std::set<std::string>& takenNames);
 
+/// Returns a matcher for any of the values. Dots stay unescaped, so that addresses remain readable.
+std::string matcherForAny(const std::string& label, const std::set<std::string>& values);
+/// Returns the matchers for `job` and `instance`, without braces, that select all targets with these labels.
+std::string matchersForTargets(const std::vector<model::Labels>& targets);
+
 /// Returns the rules with which the servers watch each other, as items of `rules` that are indented by two spaces.
 std::string formatSelfMonitoringRules(const WatchedServers& servers, const HaRuleOptions& options);
 /// Returns a rule that always fires, in the same form.
@@ -66,6 +71,8 @@ struct HeartbeatRoute {
 Status addHeartbeatRoute(edit::YamlEditor& file, const edit::YamlPath& root, const HeartbeatRoute& route);
 
 /// Returns a group_interval that outlasts the wait of the last Alertmanager, or std::nullopt if the given one does.
+/// With a shorter one, it flushes a group that the first has already sent anew, and repeats a notification although
+/// nothing has failed.
 std::optional<Duration> lengthenGroupInterval(Duration groupInterval, std::size_t clusterSize, Duration peerTimeout);
 
 /// What a pair may need, and old releases lack.

@@ -31,11 +31,9 @@ const std::string* findScalarMember(const yaml::Node& node, std::string_view key
 std::vector<deploy::YamlPath> staticTargetPaths(const deploy::YamlEditor& file, const deploy::YamlPath& list)
 {
     std::vector<deploy::YamlPath> out;
-    const yaml::Node* jobs = file.at(list);
-    for (std::size_t i = 0; jobs != nullptr && i < jobs->items.size(); ++i) {
+    for (std::size_t i = 0; i < yaml::itemsOf(file.at(list)).size(); ++i) {
         const deploy::YamlPath configs = list / i / "static_configs";
-        const yaml::Node* staticConfigs = file.at(configs);
-        for (std::size_t k = 0; staticConfigs != nullptr && k < staticConfigs->items.size(); ++k)
+        for (std::size_t k = 0; k < yaml::itemsOf(file.at(configs)).size(); ++k)
             if (file.at(configs / k / "targets") != nullptr)
                 out.push_back(configs / k / "targets");
     }
@@ -45,18 +43,16 @@ std::vector<deploy::YamlPath> staticTargetPaths(const deploy::YamlEditor& file, 
 std::set<std::string> listValuesAt(const deploy::YamlEditor& file, const deploy::YamlPath& list)
 {
     std::set<std::string> out;
-    if (const yaml::Node* node = file.at(list))
-        for (const yaml::Node& item : node->items)
-            out.insert(item.scalar);
+    for (const yaml::Node& item : yaml::itemsOf(file.at(list)))
+        out.insert(item.scalar);
     return out;
 }
 
 /// Returns whether the job rewrites __address__, so that its targets are probed through an exporter.
 bool isProbeJob(const yaml::Node& job)
 {
-    return std::ranges::any_of(yaml::itemsOf(yaml::memberOf(&job, "relabel_configs")), [](const yaml::Node& rule) {
-        return deploy::scalarOf(yaml::memberOf(&rule, "target_label"), {}).value == "__address__";
-    });
+    return std::ranges::any_of(yaml::itemsOf(&job, "relabel_configs"),
+        [](const yaml::Node& rule) { return yaml::memberText(&rule, "target_label") == "__address__"; });
 }
 
 /// Returns true if the exported servers can be added to this target list. The list must have no extra labels. Its job
@@ -149,9 +145,8 @@ Status PrometheusConfigEditor::rewriteAddresses()
         }
     }
     for (const std::string key : {"remote_write", "remote_read"}) {
-        const yaml::Node* list = file.at({key});
-        for (std::size_t i = 0; list != nullptr && i < list->items.size(); ++i, list = file.at({key})) {
-            const std::string* text = findScalarMember(list->items[i], "url");
+        for (std::size_t i = 0; i < yaml::itemsOf(file.at({key})).size(); ++i) {
+            const std::string* text = findScalarMember(file.at({key})->items[i], "url");
             auto url = text != nullptr ? parseUrl(*text) : fail(ErrorKind::NotFound, {});
             const auto newAddress =
                 url ? splitHostPort(exportedAddress(plan, url->authority())) : fail(ErrorKind::NotFound, {});
@@ -166,16 +161,13 @@ Status PrometheusConfigEditor::rewriteAddresses()
 
 Status PrometheusConfigEditor::migrateObsoleteSettings()
 {
-    const auto count = [this](const deploy::YamlPath& path) {
-        return file.at(path) == nullptr ? std::size_t{0} : file.at(path)->items.size();
-    };
-    for (std::size_t i = 0; i < count(alertmanagersPath); ++i)
+    for (std::size_t i = 0; i < yaml::itemsOf(file.at(alertmanagersPath)).size(); ++i)
         if (const deploy::YamlPath version = alertmanagersPath / i / "api_version"; file.at(version) != nullptr)
             HALAB_TRY(file.replace(version, "v2", reasons::obsoleteSetting));
     std::string from = "scrape_classic_histograms", to = "always_scrape_classic_histograms";
     if (plan.prometheus.release.number() < prometheus::v3_0)
         std::swap(from, to);
-    for (std::size_t i = 0; i < count(scrapeConfigsPath); ++i)
+    for (std::size_t i = 0; i < yaml::itemsOf(file.at(scrapeConfigsPath)).size(); ++i)
         if (const deploy::YamlPath old = scrapeConfigsPath / i / from; file.at(old) != nullptr)
             HALAB_TRY(file.replaceMember(old, to, std::string(file.at(old)->scalar), reasons::renamedSetting));
     return {};
@@ -223,8 +215,7 @@ bool PrometheusConfigEditor::isReplicaLabel(const std::string& label, const std:
     model::Labels alert{{"alertname", "Any"}, {label, "any"}};
     const bool isDropped =
         server.prometheus && prometheus::relabel(alert, server.prometheus->alertRelabelling) && !alert.has(label);
-    return !variables.empty() &&
-        (isDropped || label.find("replica") != std::string::npos || std::ranges::any_of(variables, differs));
+    return !variables.empty() && (isDropped || label.contains("replica") || std::ranges::any_of(variables, differs));
 }
 
 Status PrometheusConfigEditor::resolveLabelVariables()
@@ -425,9 +416,7 @@ Status PrometheusConfigEditor::addSelfMonitoringTargets()
                     reasons::selfMonitoring);
         } else if (!addresses.empty()) {
             std::string name = selfMonitoringName + std::string(isFirst ? "" : "-alertmanagers");
-            const auto hasName = [&](const yaml::Node& job) {
-                return deploy::scalarOf(yaml::memberOf(&job, "job_name"), {}).value == name;
-            };
+            const auto hasName = [&](const yaml::Node& job) { return yaml::memberText(&job, "job_name") == name; };
             while (std::ranges::any_of(yaml::itemsOf(file.at(scrapeConfigsPath)), hasName))
                 name += "-2";
             const std::string block = "- job_name: " + name + "\n" +
@@ -468,10 +457,7 @@ Status PrometheusConfigEditor::addRuleFile(const std::string& fileName)
 {
     const deploy::YamlPath path{"rule_files"};
     const auto patterns = listValuesAt(file, path);
-    const auto matches = [&](const std::string& pattern) {
-        return pattern == fileName || pattern == "*.yml" || pattern == "*";
-    };
-    if (std::ranges::any_of(patterns, matches))
+    if (patterns.contains(fileName) || patterns.contains("*.yml") || patterns.contains("*"))
         return {};
     return file.at(path) != nullptr ? file.addItem(path, "- " + fileName + "\n", reasons::haRules)
                                     : file.addMembers({}, "\nrule_files:\n- " + fileName + "\n", reasons::haRules);

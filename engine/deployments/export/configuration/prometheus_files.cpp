@@ -1,5 +1,6 @@
 // Builds the exported prometheus.yml and rule files: the user's text, plus the settings for high availability.
 
+#include "base/append_unique.h"
 #include "base/durations.h"
 #include "deploy/yaml_editor.h"
 #include "export/configuration/heartbeat_routes.h"
@@ -7,7 +8,6 @@
 #include "export/configuration/prometheus_edits.h"
 #include "export/configuration/reasons.h"
 #include "export/configuration/rule_migrations.h"
-#include "export/configuration/target_selector.h"
 #include "export/documents/markdown.h"
 #include "export/plan.h"
 #include "export/review/missing_values.h"
@@ -17,7 +17,6 @@
 
 #include <algorithm>
 #include <iterator>
-#include <map>
 #include <set>
 #include <utility>
 
@@ -37,8 +36,7 @@ Result<deploy::AnnotatedLines> adaptReferencedYamlFile(
     HALAB_TRY(editor);
     if (plan.prometheus.release.number() < prometheus::v3_0)
         HALAB_TRY(moveGroupLabelsIntoRules(*editor));
-    const yaml::Node* groups = editor->at({"groups"});
-    for (std::size_t i = 0; groups != nullptr && i < groups->items.size(); ++i, groups = editor->at({"groups"})) {
+    for (std::size_t i = 0; i < yaml::itemsOf(editor->at({"groups"})).size(); ++i) {
         const deploy::YamlPath path = deploy::YamlPath{"groups"} / i / "rules";
         const yaml::Node* list = editor->at(path);
         for (std::size_t k = 0; list != nullptr && k < list->items.size(); ++k, list = editor->at(path)) {
@@ -50,16 +48,9 @@ Result<deploy::AnnotatedLines> adaptReferencedYamlFile(
                 HALAB_TRY(editor->replace(path / k / "for", formatDuration(minForDuration), reasons::forDuration));
         }
     }
-    if (editor->at({"scrape_configs"}) == nullptr) // otherwise it is one of scrape_config_files
-        return editor->lines();
-    HALAB_TRY(moveSecretsToFiles(*editor, plan, deploy::ServerKind::Prometheus, ownFolder));
+    if (editor->at({"scrape_configs"}) != nullptr) // it is one of scrape_config_files
+        HALAB_TRY(moveSecretsToFiles(*editor, plan, deploy::ServerKind::Prometheus, ownFolder));
     return editor->lines();
-}
-
-Duration scrapeInterval(const deploy::YamlEditor& file)
-{
-    const yaml::Node* value = file.at({"global", "scrape_interval"});
-    return value != nullptr ? parseDuration(value->scalar).value_or(std::chrono::minutes{1}) : std::chrono::minutes{1};
 }
 
 /// Returns the number of exported Alertmanagers. If none is exported, counts the external Alertmanagers listed in
@@ -95,7 +86,8 @@ Result<PrometheusDraft> draftPrometheusFiles(const deploy::Deployment& deploymen
     HALAB_TRY(opened);
     if (plan.isLab && !plan.options->keepLabTimings)
         HALAB_TRY(applyProductionScrapeTimings(*opened, server, plan));
-    const Duration minForDuration = 2 * scrapeInterval(*opened);
+    const auto scrapeInterval = deploy::durationOf(opened->at({"global", "scrape_interval"}));
+    const Duration minForDuration = 2 * scrapeInterval.value_or(std::chrono::minutes{1});
     ConfigFiles out;
     std::string haRulesFile = "ha.yml";
     for (const deploy::ServerFile* file : filesReferencedBy(server, *main)) {
@@ -220,11 +212,11 @@ bool haveUniqueSiteLabels(
 {
     std::set<std::string> siteKeys;
     for (const deploy::DeployedServer* server : servers) {
-        const auto values = yaml::stringMapOf(
-            yaml::memberOf(yaml::memberOf(mainConfigFile(*server)->document.root.get(), "global"), "external_labels"));
+        auto values =
+            yaml::stringMapOf(yaml::memberAt(mainConfigFile(*server)->document.root.get(), "global.external_labels"));
         std::string siteKey;
         for (const std::string& label : labels)
-            siteKey.append(values.contains(label) ? values.at(label) : "").append("\n");
+            siteKey += values[label] + "\n";
         siteKeys.insert(siteKey);
     }
     return servers.size() > 1 && siteKeys.size() == servers.size();
@@ -271,7 +263,7 @@ Status planPrometheusFiles(const deploy::Deployment& deployment, ExportPlan& pla
     }
     for (const auto series : {&HaRuleOptions::prometheus, &HaRuleOptions::alertmanager})
         if (unifySelectors(drafts, series))
-            addNoteOnce(plan.omissionNotes,
+            appendUnique(plan.omissionNotes,
                 "Equal labels for the servers: your scrape jobs label a server differently on each Prometheus, so an "
                 "alert about it can notify twice. Scrape the servers with the same job on each.");
     for (PrometheusDraft& draft : drafts) {

@@ -55,9 +55,7 @@ deploy::AnnotatedLines annotateGeneratedText(std::string_view text)
     for (std::size_t i = 0; i < lines.size(); ++i) {
         if (deploy::isComment(lines[i].text))
             continue;
-        const auto matchesLine = [&](const auto& explanation) {
-            return lines[i].text.find(explanation.substring) != std::string::npos;
-        };
+        const auto matchesLine = [&](const auto& explanation) { return lines[i].text.contains(explanation.substring); };
         const auto* found = std::ranges::find_if(settingExplanations, matchesLine);
         if (found == settingExplanations.end())
             continue;

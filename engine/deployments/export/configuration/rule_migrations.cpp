@@ -3,6 +3,7 @@
 #include "base/gotext.h"
 #include "base/regex.h"
 #include "base/text.h"
+#include "export/configuration/disabled_settings.h"
 #include "export/configuration/reasons.h"
 #include "exposition/page_writer.h"
 #include "lint/releases.h"
@@ -16,18 +17,6 @@ namespace halab::exports {
 
 namespace {
 
-void replaceLine(deploy::AnnotatedLine& line, std::string text, const deploy::EditReason& reason)
-{
-    if (text == line.text)
-        return;
-    if (line.origin == deploy::AnnotatedLine::Origin::Unchanged) {
-        line.originalText = line.text;
-        line.origin = deploy::AnnotatedLine::Origin::Changed;
-    }
-    line.reason = reason;
-    line.text = std::move(text);
-}
-
 /// Renames holt_winters() of Prometheus 2 to its experimental successor in Prometheus 3, or back.
 void migrateHoltWinters(deploy::AnnotatedLine& line, bool isUpgrade, ExportPlan& plan)
 {
@@ -37,7 +26,7 @@ void migrateHoltWinters(deploy::AnnotatedLine& line, bool isUpgrade, ExportPlan&
     replaceAll(text, isUpgrade ? oldName : newName, isUpgrade ? newName : oldName);
     if (isUpgrade && text != line.text && !std::ranges::contains(plan.prometheus.arguments, flag))
         plan.prometheus.arguments.push_back(flag);
-    replaceLine(line, std::move(text), reasons::renamedSetting);
+    changeLine(line, std::move(text), reasons::renamedSetting);
 }
 
 /// Returns `numbers`, such as "1|2.5", and the spellings in which the other release stores them, as a pattern.
@@ -72,7 +61,7 @@ void migrateBucketBounds(deploy::AnnotatedLine& line, bool isUpgrade)
         head = std::exchange(parts[0], {});
         tail.insert(0, joined(parts, ""));
     }
-    replaceLine(line, head + tail, reasons::normalizedBound);
+    changeLine(line, head + tail, reasons::normalizedBound);
 }
 
 Status addMissingLabels(

@@ -1,5 +1,6 @@
 // Replaces the scrape and evaluation intervals that a lab has shortened for the classroom.
 
+#include "base/append_unique.h"
 #include "base/durations.h"
 #include "base/regex.h"
 #include "export/configuration/reasons.h"
@@ -31,7 +32,7 @@ Status applyProductionScrapeTimings(deploy::YamlEditor& file, const deploy::Depl
         if (!isShort(section / "scrape_interval"))
             continue;
         if (std::ranges::any_of(server.files, hasShortRange)) {
-            addNoteOnce(plan.omissionNotes,
+            appendUnique(plan.omissionNotes,
                 "Production timings for scrapes: `scrape_interval` stays at " +
                     file.at(section / "scrape_interval")->scalar +
                     ", because a rule has a range of seconds. Raise both by hand.");

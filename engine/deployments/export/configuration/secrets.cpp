@@ -2,11 +2,12 @@
 // files.
 
 #include "alertmanager/traits.h"
-#include "base/edit/yaml_nodes.h"
 #include "base/hash.h"
 #include "base/text.h"
 #include "base/url.h"
+#include "base/yaml_access.h"
 #include "deploy/sources/kubernetes/operator/operator_keys.h"
+#include "export/configuration/disabled_settings.h"
 #include "export/configuration/reasons.h"
 #include "export/documents/markdown.h"
 #include "export/plan.h"
@@ -254,12 +255,7 @@ void redactRemainingSecrets(deploy::AnnotatedLines& lines, ExportPlan& plan, con
         deploy::AnnotatedLine& line = lines[i];
         if (redacted[i] == line.text || (isAdded(line) && !repeatsSecret(line.text)))
             continue;
-        if (line.origin == deploy::AnnotatedLine::Origin::Unchanged)
-            line.originalText = line.text;
-        line.text = std::move(redacted[i]);
-        if (!isAdded(line))
-            line.origin = deploy::AnnotatedLine::Origin::Changed;
-        line.reason = reasons::secret;
+        changeLine(line, std::move(redacted[i]), reasons::secret);
     }
 }
 
@@ -321,16 +317,13 @@ Status moveSecretsToFiles(
         const bool canUseFile = canReadSecretFromFile(secret, key, plan.groupOf(kind).release);
         const std::string insertedName =
             secret.isFile ? std::string(fileNameOf(secret.value)) : nameInDummy(secret.value);
-        if (!canUseFile && plan.platform.isForDebian && key.ends_with("url") && !insertedName.empty()) {
-            // apply.sh puts the content of the file in place of the dummy.
-            const std::string path = requestSecretFile(plan, kind, ownFolder, insertedName, description);
-            const std::string dummy = plan.missingValues.back().text = dummyFor(key, std::string(fileNameOf(path)));
-            HALAB_TRY(secret.isFile ? file.replaceMember(secret.path, key, dummy, reasons::secret)
-                                    : file.replace(secret.path, dummy, reasons::secret));
-            continue;
-        }
         if (!canUseFile) {
-            const std::string text = placeholderFor(key);
+            std::string text = placeholderFor(key);
+            if (plan.platform.isForDebian && key.ends_with("url") && !insertedName.empty()) {
+                // apply.sh puts the content of the file in place of the dummy.
+                const std::string path = requestSecretFile(plan, kind, ownFolder, insertedName, description);
+                text = plan.missingValues.back().text = dummyFor(key, std::string(fileNameOf(path)));
+            }
             HALAB_TRY(secret.isFile ? file.replaceMember(secret.path, key, text, reasons::secret)
                                     : file.replace(secret.path, text, reasons::secret));
             continue;

@@ -1,7 +1,8 @@
-#include "export/configuration/target_selector.h"
+// Builds the PromQL matchers with which the added rules select the exported servers.
 
 #include "base/regex.h"
 #include "base/text.h"
+#include "export/configuration/pair_needs.h"
 #include "model/matcher.h"
 
 namespace halab::exports {

@@ -1,7 +1,7 @@
 // Comments out the settings that an export's release does not know, because one of them makes it reject the entire
 // file. Debian's builds also have fewer discovery mechanisms and integrations than the upstream releases.
 
-#include "base/edit/yaml_nodes.h"
+#include "base/append_unique.h"
 #include "export/configuration/disabled_settings.h"
 #include "export/configuration/reasons.h"
 #include "export/plan.h"
@@ -12,13 +12,10 @@
 #include <algorithm>
 #include <array>
 #include <optional>
-#include <span>
 
 namespace halab::exports {
 
 namespace {
-
-using KeyNames = std::span<const std::string_view>;
 
 // The keys that both Debian 12 and 13 support.
 constexpr auto debianDiscoveryKeys =
@@ -43,19 +40,17 @@ constexpr auto debian13OnlyKeys =
     std::to_array<std::string_view>({"kubernetes_sd_configs", "linode_sd_configs", "msteams_configs",
         "msteamsv2_configs", "rocketchat_configs", "http_headers", "no_proxy", "proxy_from_environment"});
 
-bool containsKeyName(KeyNames names, std::string_view name) { return std::ranges::find(names, name) != names.end(); }
-
 /// Returns true for a setting that Debian's builds lack, even if the upstream release has it.
 bool isMissingFromDebianBuild(std::string_view name, const ExportRelease& release)
 {
     if (!release.isDebianBuild() ||
-        (release.source == ExportRelease::Source::Debian13 && containsKeyName(debian13OnlyKeys, name)))
+        (release.source == ExportRelease::Source::Debian13 && std::ranges::contains(debian13OnlyKeys, name)))
         return false;
-    if (containsKeyName(otherUnsupportedKeys, name))
+    if (std::ranges::contains(otherUnsupportedKeys, name))
         return true;
     return release.kind == deploy::ServerKind::Prometheus
-        ? name.ends_with("_sd_configs") && !containsKeyName(debianDiscoveryKeys, name)
-        : name.ends_with("_configs") && !containsKeyName(debianIntegrationKeys, name);
+        ? name.ends_with("_sd_configs") && !std::ranges::contains(debianDiscoveryKeys, name)
+        : name.ends_with("_configs") && !std::ranges::contains(debianIntegrationKeys, name);
 }
 
 /// Returns the first rule whose expression `release` cannot parse, or std::nullopt.
@@ -95,7 +90,7 @@ void commentOutUnknownSettings(
             return;
         const bool isRules = isPrometheus && root->find("groups") != nullptr;
         if (const auto rule = isRules ? findUnsupportedRule(*root, release) : std::nullopt) {
-            addNoteOnce(plan.omissionNotes,
+            appendUnique(plan.omissionNotes,
                 "`" + memberText(rule->value, "alert") + memberText(rule->value, "record") + "` in " + displayName +
                     ": " + release.name() + " does not know what its expression uses. The rule is a comment now.");
             disableElement(lines, *rule, reasons::notInRelease);
@@ -113,14 +108,14 @@ void commentOutUnknownSettings(
         const bool isInDebian13 = release.source == ExportRelease::Source::Debian12And13 &&
             isKnownToDebian13(text, name, release.kind, isRules);
         if (name != "retention") // the flags have its values
-            addNoteOnce(plan.omissionNotes,
+            appendUnique(plan.omissionNotes,
                 "`" + name + "` in " + displayName + ": " + release.name() + " does not know it, so it was taken out." +
                     (!isPrometheus && name.ends_with("_configs") ? " No notifications go there." : "") +
                     (isInDebian13 ? " To keep it, export with `--debian-release=13`." : ""));
         disableElement(lines, *found, reasons::notInRelease);
     }
     if (!loaded.error.empty())
-        addNoteOnce(plan.omissionNotes, release.name() + " does not accept " + displayName + " yet: " + loaded.error);
+        appendUnique(plan.omissionNotes, release.name() + " does not accept " + displayName + " yet: " + loaded.error);
 }
 
 } // namespace halab::exports

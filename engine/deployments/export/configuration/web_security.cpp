@@ -1,5 +1,6 @@
 // Carries the servers' TLS settings and passwords over to an export, with the settings that their clients need.
 
+#include "base/append_unique.h"
 #include "base/edit/yaml_nodes.h"
 #include "export/plan.h"
 #include "export/targets/writers.h"
@@ -142,7 +143,7 @@ Status addSecurityFiles(
         const std::string flag = "--" + std::string(kind.flag);
         const deploy::ServerFile* source = fileNamedByFlag(server, kind.flag);
         if (source == nullptr) {
-            addNoteOnce(group.arguments,
+            appendUnique(group.arguments,
                 flag + "=" +
                     requestSecretFile(plan, server.kind, ownFolder, name,
                         "your file for `" + flag + "`. The server also needs the files that it names"));
@@ -158,7 +159,7 @@ Status addSecurityFiles(
             continue;
         }
         files.push_back({.path = name, .lines = std::move(lines), .isGenerated = false});
-        addNoteOnce(group.arguments,
+        appendUnique(group.arguments,
             flag + "=" + (isPrometheus ? "/etc/prometheus" : plan.platform.alertmanagerFolder) + "/" + name);
     }
     return {};

@@ -1,5 +1,6 @@
 #include "export/documents/promtool_features.h"
 
+#include "base/append_unique.h"
 #include "base/release_flag.h"
 #include "base/text.h"
 #include "export/documents/markdown.h"
@@ -58,7 +59,7 @@ std::vector<std::string> findRulesRefusedByPromtool(const ExportPlan& plan, cons
         for (const auto& [name, rules] : exported.rules())
             for (const DeployedRule& rule : rules)
                 if (needsFeature(rule, feature))
-                    addNoteOnce(out,
+                    appendUnique(out,
                         "The rule " + markdownCode(name) + " needs " + markdownCode(feature.name) +
                             ", which promtool has only since " + releaseText(feature.since) +
                             ". So the scripts of this export refuse it. Rewrite the rule, or choose a later release.");

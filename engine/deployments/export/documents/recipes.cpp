@@ -1,4 +1,4 @@
-#include "export/documents/recipes.h"
+// Writes RECIPES.md: how the owner of an export makes the usual changes after the installation.
 
 #include "export/documents/platform_recipes.h"
 #include "export/targets/writers.h"

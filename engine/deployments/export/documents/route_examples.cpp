@@ -5,7 +5,6 @@
 #include "deploy/sources/source.h"
 #include "export/configuration/second_receiver.h"
 #include "export/documents/markdown.h"
-#include "export/targets/writers.h"
 #include "settings/inhibitions.h"
 
 #include <algorithm>
@@ -17,12 +16,11 @@ namespace halab::exports {
 
 namespace {
 
-void collectMatchedNames(const deploy::DeployedRoute& route, std::set<std::string, std::less<>>& out)
+void collectMatchedNames(const deploy::DeployedRoute& root, std::set<std::string, std::less<>>& out)
 {
-    for (const model::Matcher& matcher : route.matchers)
-        out.insert(matcher.name());
-    for (const deploy::DeployedRoute& child : route.routes)
-        collectMatchedNames(child, out);
+    for (const deploy::DeployedRoute* route : root.flattened())
+        for (const model::Matcher& matcher : route->matchers)
+            out.insert(matcher.name());
 }
 
 /// Returns true if all releases of amtool read the label in the same way from a command line.

@@ -2,10 +2,10 @@
 
 #include "export/documents/runbook.h"
 
+#include "base/append_unique.h"
 #include "base/shell_quote.h"
 #include "base/text.h"
 #include "export/documents/markdown.h"
-#include "export/documents/recipes.h"
 #include "export/targets/writers.h"
 #include "lint/server_facts.h"
 
@@ -22,7 +22,7 @@ std::string describeOldDataFolders(const ExportPlan& plan)
     for (const ServerGroup* group : {&plan.prometheus, &plan.alertmanager})
         for (const PlannedServer& member : group->members)
             if (member.server != nullptr && !member.server->storage.path.empty() && keptDataFlag(plan, member).empty())
-                addNoteOnce(folders,
+                appendUnique(folders,
                     markdownCode(member.server->storage.path) + " of " + markdownCode(member.server->baseName()));
     return folders.empty() ? ""
                            : " Yours are in " + lint::joinWithAnd(folders) +
@@ -139,7 +139,7 @@ void completeRunbook(const ExportTarget& target, const ExportPlan& plan, Runbook
         if (member.server != nullptr && member.server->prometheus)
             for (const deploy::ScrapeJob& job : member.server->prometheus->jobs)
                 if (job.exporterAddress)
-                    addNoteOnce(runbook.prerequisites,
+                    appendUnique(runbook.prerequisites,
                         "The exporter at " + markdownCode(*job.exporterAddress) + ", with the module that the job " +
                             markdownCode(job.name.value) + " asks for. The export does not install it.");
     if ((!plan.prometheus.empty() && !plan.prometheus.web.hasTls) ||

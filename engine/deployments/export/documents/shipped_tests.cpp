@@ -88,10 +88,9 @@ std::string renderRouteTests(const ExportPlan& plan, const ConfigFiles& files, c
     const std::vector<MissingValue>& missingValues)
 {
     const auto isFinal = [&](std::string_view value) {
-        return value.find(secretPlaceholder) == std::string_view::npos && !deploy::isTemplate(value) &&
+        return !value.contains(secretPlaceholder) && !deploy::isTemplate(value) &&
             std::ranges::none_of(missingValues, [&](const MissingValue& missing) {
-                return missing.kind == MissingValue::Kind::MachineAddress &&
-                    value.find(missing.text) != std::string_view::npos;
+                return missing.kind == MissingValue::Kind::MachineAddress && value.contains(missing.text);
             });
     };
     auto examples = routeExampleAlerts(readPlannedRoutes(plan, files), alerts, routeTestsMax + 1, isFinal);

@@ -1,5 +1,6 @@
 #include "export/documents/summary.h"
 
+#include "base/append_unique.h"
 #include "base/human_duration.h"
 #include "base/i18n.h"
 #include "base/text.h"
@@ -64,7 +65,7 @@ ExportSummaryLine summarizeAlerts(const AlertVerdicts& verdicts)
     for (const AlertFate fate : {AlertFate::Lost, AlertFate::MaybeLost})
         for (const AlertVerdict& verdict : verdicts.alerts)
             if (verdict.fate == fate)
-                addNoteOnce(reasons, verdict.reason);
+                appendUnique(reasons, verdict.reason);
     return {Tone::Error, describeLostAlerts(verdicts), firstFew(std::move(reasons))};
 }
 
@@ -72,8 +73,7 @@ ExportSummaryLine summarizeMissingValues(const ExportResult& exported)
 {
     std::vector<std::string> names;
     for (const MissingValue& value : exported.missingValues)
-        addNoteOnce(names,
-            value.name.find(secretPlaceholder) == std::string::npos ? value.name : std::string(secretPlaceholder));
+        appendUnique(names, value.name.contains(secretPlaceholder) ? std::string(secretPlaceholder) : value.name);
     const TrialPlan& plan = exported.trialPlan;
     const bool hasStandIns = (!plan.unreachableReceivers.empty() || !plan.unfilledAddresses.empty()) &&
         exported.verdict && !exported.verdict->rows.empty();
@@ -118,7 +118,7 @@ std::vector<ExportSummaryLine> summarizeExport(const ExportResult& exported)
     std::vector<std::string> errors;
     for (const lint::CheckFinding& finding : exported.findings)
         if (finding.severity == lint::Severity::Error && exported.newErrors.empty())
-            addNoteOnce(errors, finding.message);
+            appendUnique(errors, finding.message);
     if (!errors.empty())
         out.push_back({Tone::Error, I18n::tr("The check finds errors in these files."), firstFew(std::move(errors))});
     if (exported.notifiesNobody)

@@ -1,5 +1,6 @@
 // Builds the shell commands with which the user verifies that an exported deployment is highly available.
 
+#include "base/append_unique.h"
 #include "base/shell_quote.h"
 #include "base/text.h"
 #include "export/documents/markdown.h"
@@ -21,6 +22,33 @@ std::string spellCount(std::size_t number, std::string_view singular, std::strin
         "no", "one", "two", "three", "four", "five", "six", "seven", "eight", "nine"};
     return (number < words.size() ? std::string(words[number]) : std::to_string(number)) + " " +
         std::string(number == 1 ? singular : plural);
+}
+
+std::string toolUrl(const ExportPlan& plan, const ServerGroup& group, const PlannedServer& member)
+{
+    // On Debian, no server listens on loopback. With TLS, the certificate must fit the host, if that has a name.
+    const bool usesHost = plan.platform.isForDebian || (group.web.hasTls && !plan.platform.hasMachines);
+    return group.web.urlPrefix() + (usesHost ? member.host : "127.0.0.1") + ":" +
+        std::to_string(defaultWebPort(group.kind)) + routePrefixOf(group);
+}
+
+/// Returns the URL of a server for amtool or promtool, any flag for its TLS settings and credentials, and a space.
+std::string toolConnection(const ExportPlan& plan, const ServerGroup& group, const PlannedServer& member)
+{
+    const std::string url = quotedForShell(toolUrl(plan, group, member)) + " ";
+    return group.web.isProtected() ? url + "--http.config.file=" + plan.platform.secretsFolderOf(group.kind) +
+            std::string(toolClientFileName) + " "
+                                   : url;
+}
+
+/// Returns the names of the machines that have a server of `group`.
+std::vector<std::string> machinesOf(const ExportPlan& plan, const ServerGroup& group)
+{
+    std::vector<std::string> out;
+    for (std::size_t i = 0; i < plan.machineCount(); ++i)
+        if (group.memberOnMachine(i) != nullptr)
+            out.push_back(plan.machineNames[i]);
+    return out;
 }
 
 /// Writes the steps of one export.
@@ -95,7 +123,7 @@ private:
         std::vector<std::string> notified, silent;
         for (const auto* route : setup.matchingRoutes({{"alertname", name}, {"severity", m_plan.severity}})) {
             const deploy::DeployedReceiver* receiver = setup.receiver(route->receiver.value);
-            addNoteOnce(receiver != nullptr && receiver->integrations.empty() ? silent : notified,
+            appendUnique(receiver != nullptr && receiver->integrations.empty() ? silent : notified,
                 markdownCode(route->receiver.value));
         }
         if (notified.empty() && !silent.empty())
@@ -171,23 +199,7 @@ private:
     Runbook& m_runbook;
 };
 
-std::string toolUrl(const ExportPlan& plan, const ServerGroup& group, const PlannedServer& member)
-{
-    // On Debian, no server listens on loopback. With TLS, the certificate must fit the host, if that has a name.
-    const bool usesHost = plan.platform.isForDebian || (group.web.hasTls && !plan.platform.hasMachines);
-    return group.web.urlPrefix() + (usesHost ? member.host : "127.0.0.1") + ":" +
-        std::to_string(defaultWebPort(group.kind)) + routePrefixOf(group);
-}
-
 } // namespace
-
-std::string toolConnection(const ExportPlan& plan, const ServerGroup& group, const PlannedServer& member)
-{
-    const std::string url = quotedForShell(toolUrl(plan, group, member)) + " ";
-    return group.web.isProtected() ? url + "--http.config.file=" + plan.platform.secretsFolderOf(group.kind) +
-            std::string(toolClientFileName) + " "
-                                   : url;
-}
 
 bool needsCurl(const ServerGroup& group)
 {
@@ -216,15 +228,6 @@ std::string describeServerCounts(const ExportPlan& plan)
     if (!plan.alertmanager.empty())
         out += (out.empty() ? "" : " and ") + spellCount(plan.alertmanager.size(), "Alertmanager", "Alertmanagers");
     out.front() = static_cast<char>(std::toupper(static_cast<unsigned char>(out.front())));
-    return out;
-}
-
-std::vector<std::string> machinesOf(const ExportPlan& plan, const ServerGroup& group)
-{
-    std::vector<std::string> out;
-    for (std::size_t i = 0; i < plan.machineCount(); ++i)
-        if (group.memberOnMachine(i) != nullptr)
-            out.push_back(plan.machineNames[i]);
     return out;
 }
 

@@ -1,7 +1,7 @@
 #include "export/review/changes.h"
 
+#include "base/append_unique.h"
 #include "base/text.h"
-#include "deploy/paths.h"
 #include "export/documents/markdown.h"
 #include "export/review/effective_settings.h"
 #include "lint/server_facts.h"
@@ -9,7 +9,6 @@
 
 #include <algorithm>
 #include <map>
-#include <utility>
 
 namespace halab::exports {
 
@@ -63,7 +62,7 @@ struct SettingsComparison {
     std::string valueOf(const EffectiveSetting& setting) const
     {
         constexpr std::size_t lengthMax = 4000;
-        const std::string value = isLab && setting.isDefault ? "" : reader.describeValue(setting);
+        const std::string value = isLab && setting.isDefault ? "" : reader.describeValue(setting, setting.name);
         return value.size() <= lengthMax ? value : value.substr(0, edit::byteOffsetOfColumn(value, lengthMax)) + " …";
     }
 
@@ -143,7 +142,7 @@ void reportUnreadInput(const deploy::Deployment& input, const ExportPlan& plan, 
             gap.aspect == deploy::ServerAspect::Rules || gap.aspect == deploy::ServerAspect::Jobs ||
             gap.aspect == deploy::ServerAspect::Replicas || gap.aspect == deploy::ServerAspect::All;
         if ((affectsSettings && !gap.key.ends_with("-address")) || servers.empty() || gap.key == "defaultRules")
-            addNoteOnce(out.omissionNotes,
+            appendUnique(out.omissionNotes,
                 "Not compared in your input: " +
                     redact::redactMessage(withoutInputFolder(gap.text, folder), plan.redactor.secrets()));
     }

@@ -303,18 +303,13 @@ EffectiveSetting EffectiveSettingsReader::read(
     return out;
 }
 
-std::string EffectiveSettingsReader::describeValue(const EffectiveSetting& setting)
-{
-    return describeValueAt(setting, setting.name);
-}
-
-std::string EffectiveSettingsReader::describeValueAt(const EffectiveSetting& setting, const std::string& path)
+std::string EffectiveSettingsReader::describeValue(const EffectiveSetting& setting, const std::string& path)
 {
     if (setting.isHidden)
         return setting.value == secretPlaceholder ? std::string(shownSecret) : "";
     if (!setting.children.empty())
         return "{" + joined(setting.children, ", ", [&](const EffectiveSetting& child) {
-            const std::string value = describeValueAt(child, path + "." + child.name);
+            const std::string value = describeValue(child, path + "." + child.name);
             return value.empty() ? child.name : child.name + ": " + value;
         }) + "}";
     // The value may also be that of a variable, whose name is judged more strictly than that of a setting.

@@ -35,13 +35,12 @@ public:
 
     EffectiveSetting read(const deploy::Deployment& deployment, const deploy::DeployedServer& server);
     /// Returns the value or the children of `setting` on one line, without anything that might be a secret.
-    std::string describeValue(const EffectiveSetting& setting);
+    /// `path` has the names of the setting and its parents, with dots.
+    std::string describeValue(const EffectiveSetting& setting, const std::string& path);
 
 private:
     static constexpr std::string_view shownSecret = "<secret>";
 
-    /// Returns the value as describeValue() does. `path` has the names of the setting and its parents, with dots.
-    std::string describeValueAt(const EffectiveSetting& setting, const std::string& path);
     const yaml::Node& parse(const deploy::ServerFile& file);
     /// Returns the configuration with the content of the files that it names, and with its defaults.
     yaml::Node resolveConfiguration(const deploy::DeployedServer& server);

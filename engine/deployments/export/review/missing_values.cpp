@@ -1,11 +1,11 @@
 #include "export/review/missing_values.h"
 
+#include "base/ascii.h"
 #include "base/edit/yaml_nodes.h"
 #include "base/i18n.h"
 #include "base/regex.h"
 #include "base/text.h"
 #include "export/documents/markdown.h"
-#include "redact/patterns.h"
 
 #include <algorithm>
 #include <functional>
@@ -27,14 +27,7 @@ std::string_view withoutLineComment(std::string_view line)
 /// Returns whether `line` has `text`, and not only as a part of a longer name or address.
 bool hasWholeText(std::string_view line, std::string_view text)
 {
-    const auto continues = [&](std::size_t at) {
-        return at < line.size() &&
-            (redact::isAlphanumeric(line[at]) || line[at] == '-' || line[at] == '_' || line[at] == '.');
-    };
-    for (auto at = line.find(text); at != std::string_view::npos; at = line.find(text, at + 1))
-        if ((at == 0 || !continues(at - 1)) && !continues(at + text.size()))
-            return true;
-    return false;
+    return containsWholeWord(line, text, [](char c) { return isAsciiWordCharacter(c) || c == '-' || c == '.'; });
 }
 
 std::vector<ExportedLine> findExportedLines(
@@ -103,9 +96,8 @@ std::string describeRemovedSecret(const std::string& line, const std::string& ow
     const std::string wholeUrl = "https://" + std::string(secretPlaceholder) + "/";
     return (line.size() <= quotedLengthMax ? markdownCode(line) : "A long line") +
         (owner.empty() ? "" : " of " + markdownCode(owner)) +
-        (line.find(wholeUrl) != std::string::npos
-                ? " needs its secret URL. Write the whole URL in place of " + markdownCode(wholeUrl)
-                : " needs its secret. Write it in place of " + markdownCode(secretPlaceholder)) +
+        (line.contains(wholeUrl) ? " needs its secret URL. Write the whole URL in place of " + markdownCode(wholeUrl)
+                                 : " needs its secret. Write it in place of " + markdownCode(secretPlaceholder)) +
         ".";
 }
 
@@ -197,8 +189,7 @@ std::string explainUnreachable(const ExportPlan& plan, const std::vector<Missing
     const MissingValue* value = findValueAt(values, given != plan.givenSecrets.end() ? given->url : destination);
     if (value != nullptr && value->kind == ValueKind::DeadAddress)
         return formatText(I18n::tr("The receiver %1 sends to %2, where nothing answers."), {receiver, value->name});
-    if (value != nullptr || destination.find(secretPlaceholder) != std::string::npos ||
-        destination.find("${") != std::string::npos)
+    if (value != nullptr || destination.contains(secretPlaceholder) || destination.contains("${"))
         return formatText(I18n::tr("The address of the receiver %1 is still to be filled in."), {receiver});
     return {};
 }
@@ -283,9 +274,8 @@ std::vector<ExportedLine> findSuspectedSecrets(const ExportPlan& plan, const std
         redact::Redactor redactor({.comments = redact::CommentHandling::Redact, .placeholder = marker});
         const auto redacted = deploy::splitLines(redactor.redactFile(path, deploy::textOf(lines)));
         for (std::size_t i = 0; i < std::min(lines.size(), redacted.size()); ++i)
-            if (lines[i].origin == deploy::AnnotatedLine::Origin::Unchanged &&
-                redacted[i].find(marker) != std::string::npos &&
-                lines[i].text.find(secretPlaceholder) == std::string::npos)
+            if (lines[i].origin == deploy::AnnotatedLine::Origin::Unchanged && redacted[i].contains(marker) &&
+                !lines[i].text.contains(secretPlaceholder))
                 suspected.emplace(trimmed(lines[i].text, " -"));
     };
     for (const ServerGroup* group : {&plan.prometheus, &plan.alertmanager})

@@ -4,7 +4,6 @@
 #include "base/i18n.h"
 #include "base/text.h"
 #include "export/review/connection_settings.h"
-#include "export/review/missing_values.h"
 #include "export/targets/operator_translator.h"
 #include "lint/server_facts.h"
 
@@ -161,9 +160,7 @@ private:
     bool keepsDiscovery(
         const deploy::DeployedServer& server, const deploy::ScrapeJob& job, const std::string& key) const
     {
-        const auto mentions = [&](std::string_view text) {
-            return job.canonicalSettings.find(text) != std::string::npos;
-        };
+        const auto mentions = [&](std::string_view text) { return job.canonicalSettings.contains(text); };
         if (key == "kubernetes_sd_configs" && !m_plan.platform.isKubernetes && !mentions("api_server") &&
             !mentions("kubeconfig_file"))
             return false;

@@ -2,7 +2,7 @@
 // machine, and compose.sh, which selects it.
 
 #include "base/text.h"
-#include "export/configuration/startup_needs.h"
+#include "export/targets/shell_functions.h"
 #include "export/targets/writers.h"
 
 #include <algorithm>
@@ -126,17 +126,12 @@ bool needsProfile(const ServerGroup& group, const ExportPlan& plan)
     return !group.empty() && group.size() < plan.machineAddresses.size();
 }
 
-std::string profileOf(const ServerGroup& group)
-{
-    return group.kind == deploy::ServerKind::Prometheus ? "prometheus" : "alertmanager";
-}
-
 std::string renderProfilesVariable(const ExportPlan& plan, std::size_t machine)
 {
     std::vector<std::string> activeProfiles;
     for (const ServerGroup* group : {&plan.prometheus, &plan.alertmanager})
         if (needsProfile(*group, plan) && group->memberOnMachine(machine) != nullptr)
-            activeProfiles.push_back(profileOf(*group));
+            activeProfiles.push_back(programName(group->kind));
     const bool hasPrometheusProfile = needsProfile(plan.prometheus, plan),
                hasAlertmanagerProfile = needsProfile(plan.alertmanager, plan);
     if (!hasPrometheusProfile && !hasAlertmanagerProfile)
@@ -215,7 +210,8 @@ std::string renderMultiMachineService(const ServerGroup& group, const ExportPlan
     const std::string size = group.flagValue("storage.tsdb.retention.size", ""), url = sharedExternalUrl(group);
     const std::string profile = !needsProfile(group, plan)
         ? ""
-        : "    # Runs only on machines whose variables name this profile.\n    profiles: [" + profileOf(group) + "]\n";
+        : "    # Runs only on machines whose variables name this profile.\n    profiles: [" + programName(group.kind) +
+            "]\n";
     const std::string variables =
         (hasZones(plan) ? fillPlaceholders("      @Z@: ${@Z@}\n", {{"Z", deploy::zoneVariable}}) : "") +
         formatEnvironment(group, "      @K@: '@V@'\n");
@@ -259,7 +255,7 @@ void writeComposeTwoMachines(const ExportPlan& plan, ExportResult& out)
     for (const ServerGroup* group : {&plan.alertmanager, &plan.prometheus})
         if (!group->empty()) {
             text += renderMultiMachineService(*group, plan);
-            volumes += group->kind == deploy::ServerKind::Prometheus ? "  prometheus:\n" : "  alertmanager:\n";
+            volumes += "  " + programName(group->kind) + ":\n";
         }
     const bool hasIpv6 = std::ranges::any_of(
         plan.machineAddresses, [](const std::string& address) { return address.find(':') != std::string::npos; });

@@ -1,5 +1,6 @@
 // Generates the RBAC rules that Prometheus needs for Kubernetes service discovery.
 
+#include "base/text.h"
 #include "export/targets/writers.h"
 #include "settings/yaml_values.h"
 
@@ -44,8 +45,7 @@ void addDiscoveryPermissions(const yaml::Node& discovery, DiscoveryPermissions& 
 {
     if (yaml::memberOf(&discovery, "api_server") != nullptr || yaml::memberOf(&discovery, "kubeconfig_file") != nullptr)
         return; // another cluster, with its own credentials
-    const yaml::Node* roleNode = yaml::memberOf(&discovery, "role");
-    const std::string role = roleNode != nullptr ? roleNode->scalar : "";
+    const std::string role = yaml::memberText(&discovery, "role");
     if (role == "ingress") {
         permissions.groupedResources.insert("networking.k8s.io/ingresses");
     } else if (role == "endpoints" || role == "endpointslice") {
@@ -57,11 +57,9 @@ void addDiscoveryPermissions(const yaml::Node& discovery, DiscoveryPermissions& 
     } else if (!role.empty()) {
         permissions.coreResources.insert(role + "s");
     }
-    if (const yaml::Node* metadata = yaml::memberOf(&discovery, "attach_metadata"))
-        for (const char* resource : {"node", "namespace"})
-            if (const yaml::Node* value = yaml::memberOf(metadata, resource);
-                value != nullptr && value->scalar == "true")
-                permissions.coreResources.insert(std::string(resource) + "s");
+    for (const char* resource : {"node", "namespace"})
+        if (yaml::memberText(yaml::memberOf(&discovery, "attach_metadata"), resource) == "true")
+            permissions.coreResources.insert(std::string(resource) + "s");
 }
 
 DiscoveryPermissions requiredPermissions(const ExportPlan& plan)
@@ -96,11 +94,9 @@ std::string renderRbacRules(const DiscoveryPermissions& permissions)
     const auto rule = [](const std::string& group, const std::string& resources, const std::string& verbs) {
         return "- apiGroups: [" + group + "]\n  resources: [" + resources + "]\n  verbs: [" + verbs + "]\n";
     };
-    std::string core, out;
-    for (const std::string& resource : permissions.coreResources)
-        core += (core.empty() ? "" : ", ") + resource;
-    if (!core.empty())
-        out += rule("\"\"", core, "get, list, watch");
+    std::string out;
+    if (!permissions.coreResources.empty())
+        out += rule("\"\"", joined(permissions.coreResources), "get, list, watch");
     for (const std::string& other : permissions.groupedResources)
         out += rule(other.substr(0, other.find('/')), other.substr(other.find('/') + 1), "get, list, watch");
     if (permissions.scrapesClusterComponents || permissions.hasMonitors)

@@ -5,6 +5,8 @@
 #include "deploy/upstream_releases.h"
 #include "export/targets/writers.h"
 
+#include <ranges>
+
 namespace halab::exports {
 
 namespace {
@@ -110,6 +112,22 @@ docker run --detach --name @PREFIX@@NAME@ --network @NETWORK@ --network-alias @N
   busybox:@VERSION@ httpd -f -p 8080 -h /www
 )sh";
 
+/// Returns the numbers from 1 to `count`: "1 2 3".
+std::string numberSequence(std::size_t count)
+{
+    return joined(std::views::iota(std::size_t{1}, count + 1), " ", [](std::size_t i) { return std::to_string(i); });
+}
+
+/// Returns true if the servers in `group` are named after their program and numbered from 1, such as prometheus-1 and
+/// prometheus-2. A shell loop can then generate the names.
+bool hasSequentialNames(const ServerGroup& group)
+{
+    for (std::size_t i = 0; i < group.size(); ++i)
+        if (group.members[i].name != programName(group.kind) + "-" + std::to_string(i + 1))
+            return false;
+    return true;
+}
+
 /// Returns the loop that starts `count` members of `group`, from the index `first` on.
 std::string renderDockerRunLoop(const ExportPlan& plan, const ServerGroup& group, std::size_t first, std::size_t count)
 {
@@ -123,11 +141,10 @@ std::string renderDockerRunLoop(const ExportPlan& plan, const ServerGroup& group
     for (const PlannedServer& peer : group.members)
         if (group.size() > 1)
             peers += " \\\n    --cluster.peer=" + peer.name + ":9094";
-    const std::string peersComment = group.size() == 2
+    std::string peersComment = group.size() == 2
         ? "  # Both Alertmanagers know both peers. So the last one to start finds the other.\n"
-          "  # Gossip (9094, TCP and UDP) stays inside the network.\n"
-        : "  # All Alertmanagers know all peers. So the last one to start finds the others.\n"
-          "  # Gossip (9094, TCP and UDP) stays inside the network.\n";
+        : "  # All Alertmanagers know all peers. So the last one to start finds the others.\n";
+    peersComment += "  # Gossip (9094, TCP and UDP) stays inside the network.\n";
     const std::string size = group.flagValue("storage.tsdb.retention.size", "");
     const std::string options =
         (group.secretFiles.empty() ? "" : "    --volume \"$PWD/" + secretsMount(group, name) + "\" \\\n") +

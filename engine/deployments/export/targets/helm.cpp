@@ -110,12 +110,7 @@ constexpr auto chartAlertingValues = std::to_array<std::string_view>({"commonLab
     "prometheus-node-exporter", "prometheus-windows-exporter", "windowsMonitoring"});
 
 /// Returns the user's values if the input is a release of this chart, or nullptr.
-const yaml::Node* inputChartValues(const ExportPlan& plan)
-{
-    return (plan.prometheus.empty() ? plan.alertmanager : plan.prometheus)
-        .members.front()
-        .server->platform.chartValues.get();
-}
+const yaml::Node* inputChartValues(const ExportPlan& plan) { return originalSender(plan).platform.chartValues.get(); }
 
 /// Returns values of the input as YAML, without their secrets.
 std::string redactedValuesYaml(const ExportPlan& plan, const yaml::Node& values)

@@ -361,15 +361,13 @@ std::string renderGroupManifest(const ExportPlan& plan, const ServerGroup& group
     const std::string url = podExternalUrl(plan, group);
     const bool isPrometheus = group.kind == deploy::ServerKind::Prometheus;
     const std::string size = group.flagValue("storage.tsdb.retention.size", "");
-    std::string pods, peers;
-    for (const PlannedServer& member : group.members) {
-        pods.append(pods.empty() ? "" : ", ").append(member.host);
+    std::string peers;
+    for (const PlannedServer& member : group.members)
         if (group.size() > 1)
             peers += "        - --cluster.peer=" + member.host + ":9094\n";
-    }
     return fillPlaceholders(isPrometheus ? prometheusManifestTemplate : alertmanagerManifestTemplate,
-        {{"PODS", pods}, {"PEERS", peers}, {"REPLICAS", std::to_string(group.size())},
-            {"RETENTION", retentionTime(group)},
+        {{"PODS", joined(group.members, ", ", &PlannedServer::host)}, {"PEERS", peers},
+            {"REPLICAS", std::to_string(group.size())}, {"RETENTION", retentionTime(group)},
             {"USER-ID", std::to_string(deploy::imageUserId(group.release.imageTag()))},
             {"SIZE",
                 size.empty() ? ""
@@ -413,8 +411,7 @@ void writeKubernetes(const ExportPlan& plan, ExportResult& out)
     for (const ServerGroup* group : {&plan.alertmanager, &plan.prometheus}) {
         if (group->empty())
             continue;
-        const std::string name =
-            group->kind == deploy::ServerKind::Prometheus ? "prometheus.yaml" : "alertmanager.yaml";
+        const std::string name = programName(group->kind) + ".yaml";
         resources += "- " + name + "\n";
         const bool isPrometheus = group->kind == deploy::ServerKind::Prometheus;
         addManifestFile(plan, out, name,

@@ -1,5 +1,6 @@
 // Writes the prerequisites and the commands that the three targets for Kubernetes share.
 
+#include "base/append_unique.h"
 #include "base/shell_quote.h"
 #include "base/text.h"
 #include "export/documents/markdown.h"
@@ -113,7 +114,7 @@ void addKubernetesSteps(const ExportPlan& plan, ExportResult& out, const Kuberne
             continue;
         runbook.prerequisites.push_back(describePodNeeds(*group));
         if (const std::size_t zones = countZones(*group); zones > 1)
-            addNoteOnce(runbook.prerequisites,
+            appendUnique(runbook.prerequisites,
                 "Nodes in at least " + std::to_string(zones) +
                     " zones, which their label `topology.kubernetes.io/zone` names. Without these labels, the pods "
                     "stay pending. `kubectl get nodes --label-columns topology.kubernetes.io/zone` shows them.");

@@ -226,15 +226,14 @@ std::optional<yaml::Node> toScrapeConfigSpec(yaml::Node job)
             ensureMember(spec, field) = std::move(value);
     // The resource needs a non-empty set of targets, and its jobName would overwrite a label `job`.
     const auto fitsResource = [](const yaml::Node& config) {
-        const auto& targets = yaml::itemsOf(yaml::memberOf(&config, "targets"));
+        const auto& targets = yaml::itemsOf(&config, "targets");
         std::set<std::string> distinct;
         for (const yaml::Node& target : targets)
             distinct.insert(target.scalar);
         return !targets.empty() && distinct.size() == targets.size() && memberAt(&config, "labels.job") == nullptr &&
             config.find("labels") == yaml::memberOf(&config, "labels");
     };
-    if (!job.members.empty() ||
-        !std::ranges::all_of(yaml::itemsOf(yaml::memberOf(&spec, "staticConfigs")), fitsResource))
+    if (!job.members.empty() || !std::ranges::all_of(yaml::itemsOf(&spec, "staticConfigs"), fitsResource))
         return std::nullopt;
     convertToStrings(spec);
     return spec;

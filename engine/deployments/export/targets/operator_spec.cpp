@@ -83,8 +83,7 @@ std::vector<yaml::Node> takeForeignAlertmanagers(const ExportPlan& plan, yaml::N
         for (yaml::Node& config : configs)
             ownCount += std::erase_if(ensureMember(config, "targets").items,
                 [&](const yaml::Node& target) { return isAddressOfGroup(plan.alertmanager, target.scalar); });
-        std::erase_if(configs,
-            [](const yaml::Node& config) { return yaml::itemsOf(yaml::memberOf(&config, "targets")).empty(); });
+        std::erase_if(configs, [](const yaml::Node& config) { return yaml::itemsOf(&config, "targets").empty(); });
         if (memberText(&entry, "path_prefix") == "/")
             takeMember(entry, "path_prefix");
         if (ownCount > 0 && yaml::memberOf(&alerting, "alertmanagers") == nullptr)

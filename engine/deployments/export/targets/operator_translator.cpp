@@ -46,8 +46,7 @@ deploy::AnnotatedLines topLevelListItems(const deploy::AnnotatedLines& file, std
     auto at = std::ranges::find_if(file, isHead);
     deploy::AnnotatedLines out;
     for (at = at == file.end() ? at : at + 1; at != file.end(); ++at) {
-        const bool isNextKey =
-            !at->text.empty() && std::string_view(" -#").find(at->text.front()) == std::string_view::npos;
+        const bool isNextKey = !at->text.empty() && !std::string_view(" -#").contains(at->text.front());
         if (isNextKey || at->text.starts_with("---"))
             break;
         out.push_back(*at);

@@ -1,8 +1,8 @@
 // Implements the helpers in writers.h that several export targets share.
 
 #include "base/shell_quote.h"
+#include "base/text.h"
 #include "base/url.h"
-#include "deploy/paths.h"
 #include "export/configuration/reasons.h"
 #include "export/targets/writers.h"
 #include "lint/server_facts.h"
@@ -25,14 +25,12 @@ printf 'Content-Type: text/plain\r\n\r\nok\n'
 
 void addGeneratedFile(ExportResult& out, std::string path, std::string_view text, bool isScript)
 {
-    out.files.push_back(
-        {.path = std::move(path), .lines = annotateGeneratedText(text), .isGenerated = true, .isScript = isScript});
+    out.files.push_back({.path = std::move(path), .lines = annotateGeneratedText(text), .isScript = isScript});
 }
 
 void addScript(ExportResult& out, std::string path, std::string_view text)
 {
-    out.files.push_back(
-        {.path = std::move(path), .lines = deploy::linesOf(text), .isGenerated = true, .isScript = true});
+    out.files.push_back({.path = std::move(path), .lines = deploy::linesOf(text), .isScript = true});
 }
 
 std::string secretsFolderInExport(const ServerGroup& group, const std::string& server)
@@ -190,26 +188,9 @@ std::string quotedForYaml(std::string_view text) { return yaml::quoteScalar(text
 
 std::string quotedForCompose(std::string_view text)
 {
-    std::string escaped;
-    for (const char c : text)
-        escaped.append(c == '$' ? 2 : 1, c);
+    std::string escaped(text);
+    replaceAll(escaped, "$", "$$");
     return yaml::quoteScalar(escaped);
-}
-
-std::string numberSequence(std::size_t count)
-{
-    std::string out;
-    for (std::size_t i = 1; i <= count; ++i)
-        out.append(out.empty() ? "" : " ").append(std::to_string(i));
-    return out;
-}
-
-bool hasSequentialNames(const ServerGroup& group)
-{
-    for (std::size_t i = 0; i < group.size(); ++i)
-        if (group.members[i].name != programName(group.kind) + "-" + std::to_string(i + 1))
-            return false;
-    return true;
 }
 
 } // namespace halab::exports

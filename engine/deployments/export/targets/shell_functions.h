@@ -1,6 +1,6 @@
 #pragma once
 
-// The shell functions that the scripts of exports and of `halab pair` share.
+// The shell functions and commands that the scripts of exports and of `halab pair` share.
 
 #include <string>
 #include <string_view>
@@ -17,5 +17,9 @@ std::string containerShellFunctions(std::string_view metricsAddress);
 
 /// Returns `restart SERVICE` for systemd units. It needs reloadShellFunctions(), and a `metrics_of` that runs curl.
 std::string restartShellFunction();
+
+/// Returns the command that lets programs, and Docker's published ports, bind an address that comes late in the boot,
+/// as that of a VPN does. Otherwise they exit, and systemd and Docker give up. The setting goes into `file`.
+std::string formatNonlocalBindCommand(bool isIpv6, const std::string& file);
 
 } // namespace halab::exports

@@ -105,8 +105,6 @@ inline constexpr std::string_view toolClientFileName = "http-client.yml";
 inline constexpr std::string_view curlOptionsFileName = "curl-options";
 /// Returns true if the group's promtool cannot use TLS settings or credentials, although the servers need them.
 bool needsCurl(const ServerGroup& group);
-/// Returns the URL of a server for amtool or promtool, any flag for its TLS settings and credentials, and a space.
-std::string toolConnection(const ExportPlan& plan, const ServerGroup& group, const PlannedServer& member);
 /// Returns a command that sends `query` to the first Prometheus. `execPrefix` is as in PlatformCommands.
 std::string queryCommand(const ExportPlan& plan, const std::string& execPrefix, const std::string& query);
 
@@ -120,8 +118,6 @@ struct PlatformCommands {
     std::function<std::string(const ServerGroup& group, bool isRunning)> setLastServerRunning;
 };
 void addVerificationSteps(const ExportPlan& plan, ExportResult& out, const PlatformCommands& commands);
-/// Returns the names of the machines that have a server of `group`.
-std::vector<std::string> machinesOf(const ExportPlan& plan, const ServerGroup& group);
 
 /// The commands that reload.sh needs. @NAME@ stands for a server's name.
 struct ContainerCommands {
@@ -148,11 +144,8 @@ struct KubernetesCommands {
 /// Adds the runbook's prerequisites and steps for a Kubernetes target, and selected-resources.yaml if it is needed.
 void addKubernetesSteps(const ExportPlan& plan, ExportResult& out, const KubernetesCommands& commands);
 
-/// Returns the numbers from 1 to `count`: "1 2 3".
-std::string numberSequence(std::size_t count);
-/// Returns true if the servers in `group` are named after their program and numbered from 1, such as prometheus-1 and
-/// prometheus-2. A shell loop can then generate the names.
-bool hasSequentialNames(const ServerGroup& group);
+/// Returns the text of RECIPES.md. `runbook` must have its verification steps.
+std::string renderRecipes(const ExportPlan& plan, const Runbook& runbook);
 /// Fills in the parts of the runbook that all targets share.
 void completeRunbook(const ExportTarget& target, const ExportPlan& plan, Runbook& runbook);
 
