@@ -20,6 +20,7 @@
 #include "base/edit/yaml_editor.h"
 #include "base/rfc3339.h"
 #include "base/text.h"
+#include "cluster/design/link_settings.h"
 #include "cluster/nodes/faults.h"
 #include "cluster/nodes/fleet.h"
 #include "cluster/nodes/link_fault_controller.h"
@@ -108,7 +109,7 @@ void scaleNodeTiming(lab::NodeSpec& node, const ReplayTimeScale& timeScale)
         const Duration at = Time(std::chrono::seconds{std::stoll(seconds)}) - SimulatedOptions().start;
         return std::to_string(unixMilliseconds(timeScale.toWallClock(at)) / 1000);
     };
-    const auto configuration = convert::flagValues(node, "config.file");
+    const auto configuration = lab::flagValuesOf(node, "config.file");
     for (auto& [path, text] : node.files) {
         if (!configuration.empty() && path == configuration.back())
             text = withExplicitDefaults(text, node.kind);
@@ -123,7 +124,7 @@ void scaleNodeTiming(lab::NodeSpec& node, const ReplayTimeScale& timeScale)
         {"cluster.reconnect-interval", 10s}, {"cluster.gossip-interval", 200ms}, {"data.maintenance-interval", 15min}};
     for (const auto& [flag, defaultValue] :
         node.kind == lab::NodeKind::Prometheus ? prometheusDefaults : alertmanagerDefaults) {
-        const auto given = convert::flagValues(node, flag);
+        const auto given = lab::flagValuesOf(node, flag);
         convert::setFlag(node, flag,
             {timeScale.formatScaled(
                 given.empty() ? defaultValue : parseGoDuration(given.back()).value_or(defaultValue))});

@@ -1,5 +1,6 @@
 #include "convert/deployment_patch.h"
 
+#include "base/append_unique.h"
 #include "base/edit/line_diff.h"
 #include "base/i18n.h"
 #include "base/text.h"
@@ -7,7 +8,6 @@
 #include "convert/cluster_nodes.h"
 #include "convert/design_deployment.h"
 #include "convert/selection.h"
-#include "convert/server_node.h"
 #include "deploy/editing/source_edits.h"
 #include "deploy/sources/rendering.h"
 #include "lint/deployment_view.h"
@@ -76,8 +76,7 @@ private:
 
     void omit(const std::string& pattern, std::initializer_list<std::string_view> values)
     {
-        if (auto text = formatText(pattern, values); !std::ranges::contains(m_patch.omissions, text))
-            m_patch.omissions.push_back(std::move(text));
+        appendUnique(m_patch.omissions, formatText(pattern, values));
     }
 
     const deploy::DeployedServer* serverOf(const lab::NodeSpec& node) const

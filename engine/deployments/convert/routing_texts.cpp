@@ -3,6 +3,7 @@
 #include "base/append_unique.h"
 #include "base/i18n.h"
 #include "base/text.h"
+#include "convert/server_node.h"
 #include "lint/server_facts.h"
 
 #include <algorithm>
@@ -12,15 +13,6 @@ namespace halab::convert {
 using exports::AlertRouting, exports::RoutedAlert, exports::RoutedRule, exports::RouteRow;
 
 namespace {
-
-std::string joinFirstNames(std::vector<std::string> names, std::size_t namesMax)
-{
-    const std::size_t count = names.size();
-    names.resize(std::min(count, namesMax));
-    return count <= namesMax
-        ? joined(names)
-        : formatText(I18n::tr("%1 and %2 more"), {joined(names), std::to_string(count - namesMax)});
-}
 
 /// Like joinFirstNames(), but a complete list ends with "and".
 std::string enumerateNames(const std::vector<std::string>& names, std::size_t namesMax)

@@ -1,6 +1,7 @@
 #include "convert/server_node.h"
 
 #include "alertmanager/config/config.h"
+#include "base/ascii.h"
 #include "base/i18n.h"
 #include "base/letters.h"
 #include "base/regex.h"
@@ -18,7 +19,6 @@
 #include "deploy/sources/programs.h"
 #include "deploy/sources/source.h"
 #include "export/plan.h"
-#include "host/address.h"
 #include "lint/releases.h"
 #include "lint/server_facts.h"
 #include "prometheus/config/rule_file.h"
@@ -26,7 +26,6 @@
 
 #include <algorithm>
 #include <array>
-#include <cctype>
 #include <charconv>
 #include <utility>
 
@@ -35,11 +34,6 @@ namespace halab::convert {
 namespace {
 
 using lab::NodeKind, lab::NodeSpec;
-
-NodeKind toNodeKind(deploy::ServerKind kind)
-{
-    return kind == deploy::ServerKind::Prometheus ? NodeKind::Prometheus : NodeKind::Alertmanager;
-}
 
 /// Finds the YAML node that starts at `line` in `reparsed`, and returns its counterpart in `original`, or nullptr. Both
 /// trees hold the same document, but only `original` has the line numbers of the user's file.
@@ -122,11 +116,10 @@ Status validatePrometheusFiles(
         prometheus::readConfigSkippingUnsupported(main.document.text, main.document.location.file, ignoredKeys, traits);
     if (!config)
         return std::unexpected(withUserLocation(config.error(), main.document));
-    const auto features = splitAt(joined(flagValues(node, "enable-feature"), ","), ',');
-    const auto hasFeature = [&](std::string_view name) { return std::ranges::find(features, name) != features.end(); };
+    const auto features = splitAt(joined(lab::flagValuesOf(node, "enable-feature"), ","), ',');
     auto semantics = *traits.semantics;
-    semantics.hasExperimentalFunctions = hasFeature("promql-experimental-functions");
-    semantics.allowsDurationExpressions = semantics.allowsDurationExpressions || hasFeature("promql-duration-expr");
+    semantics.hasExperimentalFunctions = std::ranges::contains(features, "promql-experimental-functions");
+    semantics.allowsDurationExpressions |= std::ranges::contains(features, "promql-duration-expr");
     for (const std::string& key : ignoredKeys)
         noteIgnoredKey(key, main.document, notes);
     for (const deploy::ServerFile* file : exports::filesReferencedBy(server, main)) {
@@ -299,7 +292,6 @@ void copyLabelEnvironment(const deploy::DeployedServer& server, NodeSpec& node)
 std::string expandUrlVariables(std::string text, ClusterNotes& notes)
 {
     constexpr std::string_view key = "url:";
-    const auto isNameCharacter = [](char c) { return c == '_' || std::isalnum(static_cast<unsigned char>(c)) != 0; };
     for (auto at = text.find(key); at != std::string::npos; at = text.find(key, at + 1)) {
         const auto begin = text.find_first_not_of(" '\"", at + key.size());
         const auto dollar = text.find_first_of("$ \n", begin);
@@ -308,7 +300,7 @@ std::string expandUrlVariables(std::string text, ClusterNotes& notes)
         const bool isBraced = text[dollar + 1] == '{' || text[dollar + 1] == '(';
         const auto nameBegin = dollar + (isBraced ? 2 : 1);
         auto nameEnd = nameBegin;
-        while (nameEnd < text.size() && isNameCharacter(text[nameEnd]))
+        while (nameEnd < text.size() && isAsciiWordCharacter(text[nameEnd]))
             ++nameEnd;
         const auto end = isBraced ? text.find_first_of("})\n", nameEnd) : nameEnd - 1;
         const std::string urlPrefix = text.substr(begin, dollar - begin),
@@ -351,13 +343,19 @@ bool isLabManagedFlag(std::string_view name)
     return std::ranges::find(managedFlags, name) != managedFlags.end();
 }
 
+std::string joinFirstNames(std::vector<std::string> names, std::size_t namesMax)
+{
+    const std::size_t count = names.size();
+    names.resize(std::min(count, namesMax));
+    return count <= namesMax
+        ? joined(names)
+        : formatText(I18n::tr("%1 and %2 more"), {joined(names), std::to_string(count - namesMax)});
+}
+
 std::string joinAbbreviated(const std::set<std::string>& names)
 {
     constexpr std::size_t shownMax = 20;
-    if (names.size() <= shownMax)
-        return joined(names);
-    const std::vector<std::string> first(names.begin(), std::next(names.begin(), shownMax));
-    return formatText(I18n::tr("%1 and %2 more"), {joined(first), std::to_string(names.size() - shownMax)});
+    return joinFirstNames({names.begin(), names.end()}, shownMax);
 }
 
 std::string formatFileAndLine(const SourceLocation& location)
@@ -370,22 +368,12 @@ void setFlag(lab::NodeSpec& node, const std::string& name, std::vector<std::stri
     node.arguments = lab::withFlags(std::move(node.arguments), {{name, std::move(values)}});
 }
 
-std::vector<std::string> flagValues(const lab::NodeSpec& node, std::string_view name)
-{
-    const std::string prefix = "--" + std::string(name) + "=";
-    std::vector<std::string> out;
-    for (const std::string& argument : node.arguments)
-        if (argument.starts_with(prefix))
-            out.push_back(argument.substr(prefix.size()));
-    return out;
-}
-
 Result<lab::NodeSpec> makeServerNode(
     const deploy::DeployedServer& server, std::set<std::string>& taken, ClusterNotes& notes)
 {
     NodeSpec node;
     node.name = lab::claimNodeName(server.name, taken);
-    node.kind = toNodeKind(server.kind);
+    node.kind = server.kind == deploy::ServerKind::Prometheus ? NodeKind::Prometheus : NodeKind::Alertmanager;
     node.webPort = lab::kindOf(node.kind).webPort;
     copySupportedFlags(server, node, notes);
     if (const deploy::ServerFile* main = exports::mainConfigFile(server)) {
@@ -405,7 +393,7 @@ Result<lab::NodeSpec> makeServerNode(
         useWorkshopConfig(server, node, notes);
     }
     if (node.kind == NodeKind::Prometheus) {
-        auto features = flagValues(node, "enable-feature");
+        auto features = lab::flagValuesOf(node, "enable-feature");
         features.emplace_back(prometheus::skipUnsupportedFeature);
         setFlag(node, "enable-feature", features);
     }

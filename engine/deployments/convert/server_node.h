@@ -27,13 +27,14 @@ Result<lab::NodeSpec> makeServerNode(
 /// Returns the services that the stand-in URLs and the OAuth token URLs point to.
 std::vector<lab::NotificationEndpoint> addStandInSecrets(lab::NodeSpec& node);
 
-/// Joins up to 20 names for a note, and counts the rest: "a, b and 12 more".
+/// Joins up to `namesMax` names, and counts the rest: "a, b and 12 more".
+std::string joinFirstNames(std::vector<std::string> names, std::size_t namesMax);
+/// Does that with up to 20 names, for a note.
 std::string joinAbbreviated(const std::set<std::string>& names);
 /// Formats a location for a note: "compose.yaml:12".
 std::string formatFileAndLine(const SourceLocation& location);
 
 /// Replaces all values of the node's flag `name`.
 void setFlag(lab::NodeSpec& node, const std::string& name, std::vector<std::string> values);
-std::vector<std::string> flagValues(const lab::NodeSpec& node, std::string_view name);
 
 } // namespace halab::convert

@@ -1,5 +1,6 @@
 #include "convert/spurious_alerts.h"
 
+#include "base/ascii.h"
 #include "base/i18n.h"
 #include "base/text.h"
 #include "cluster/nodes/headless_cluster.h"
@@ -55,10 +56,7 @@ bool isTargetMetric(const std::string& metric)
 {
     constexpr auto builtInPrefixes =
         std::to_array<std::string_view>({"scrape_", "ALERTS", "prometheus_", "alertmanager_", "process_start_time"});
-    const auto isNameCharacter = [](char c) {
-        return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9') || c == '_';
-    };
-    return !metric.empty() && metric != "up" && std::ranges::all_of(metric, isNameCharacter) &&
+    return !metric.empty() && metric != "up" && std::ranges::all_of(metric, isAsciiWordCharacter) &&
         std::ranges::none_of(builtInPrefixes, [&](std::string_view prefix) { return metric.starts_with(prefix); });
 }
 

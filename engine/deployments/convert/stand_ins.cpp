@@ -5,12 +5,10 @@
 #include "base/text.h"
 #include "cluster/design/link_settings.h"
 #include "cluster/design/stand_in_nodes.h"
-#include "cluster/nodes/kinds.h"
 #include "convert/server_node.h"
 #include "deploy/paths.h"
 #include "deploy/setups.h"
 #include "host/address.h"
-#include "host/kernel/aliases.h"
 #include "lint/rules/sending.h"
 #include "settings/yaml_values.h"
 
@@ -28,8 +26,7 @@ constexpr std::size_t receiverNodesMax = 8, targetNodesMax = 5;
 /// names.
 std::string simpleHostNameOr(const std::string& host, const std::string& fallback)
 {
-    const bool isSimpleName =
-        host.find('.') == std::string::npos && host.find(':') == std::string::npos && host != "localhost";
+    const bool isSimpleName = !host.contains('.') && !host.contains(':') && host != "localhost";
     return isSimpleName ? host : fallback;
 }
 
@@ -38,8 +35,7 @@ std::vector<std::string> distinctServiceHosts(const std::vector<lab::Notificatio
 {
     std::vector<std::string> hosts;
     for (const lab::NotificationEndpoint& service : services)
-        if (std::ranges::find(hosts, service.endpoint.host) == hosts.end())
-            hosts.push_back(service.endpoint.host);
+        appendUnique(hosts, service.endpoint.host);
     return hosts;
 }
 

@@ -1,6 +1,7 @@
 // Converts a deployment into a lab cluster. The servers run with their own configuration files, whose addresses resolve
 // to lab nodes. Stand-ins replace the services that the lab lacks.
 
+#include "base/append_unique.h"
 #include "base/display_escape.h"
 #include "base/durations.h"
 #include "base/i18n.h"
@@ -10,11 +11,11 @@
 #include "convert/spurious_alerts.h"
 #include "convert/translation/operated_nodes.h"
 #include "convert/translation/placeholder_values.h"
-#include "convert/translation/reachability.h"
 #include "convert/translation/rejected_settings.h"
 #include "convert/translation/translation.h"
 #include "deploy/secrets.h"
 #include "exercise/lab_files.h"
+#include "lint/rule.h"
 #include "redact/messages.h"
 
 #include <algorithm>
@@ -49,7 +50,7 @@ void addUnreproducedFaultNotes(const std::vector<lint::CheckFinding>& findings, 
 {
     std::map<std::string, std::pair<std::set<std::string>, std::string>> byRule;
     for (const lint::CheckFinding& finding : findings)
-        if (isMaskedByLab(finding))
+        if (finding.severity != lint::Severity::Hint && lint::ruleOf(finding).isMaskedByLab)
             byRule.try_emplace(finding.rule, std::set<std::string>(), finding.message)
                 .first->second.first.insert(formatFileAndLine(finding.location));
     for (const auto& [rule, locationsAndMessage] : byRule)
@@ -108,8 +109,7 @@ Result<ClusterNodes> DeploymentTranslator::run(const ClusterNotes& earlierNotes,
         if (unreachable.purpose != AddressPurpose::Scrape)
             continue;
         for (NodeSpec* scraper : nodesOf(*unreachable.from))
-            if (!std::ranges::contains(scraper->unreachable, unreachable.address.value))
-                scraper->unreachable.push_back(unreachable.address.value);
+            appendUnique(scraper->unreachable, unreachable.address.value);
     }
     static constexpr std::array order{
         NodeKind::Alertmanager, NodeKind::Prometheus, NodeKind::Receiver, NodeKind::Target};

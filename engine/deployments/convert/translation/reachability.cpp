@@ -6,7 +6,6 @@
 #include "lint/sockets.h"
 
 #include <algorithm>
-#include <array>
 
 namespace halab::convert {
 
@@ -53,11 +52,6 @@ std::optional<lab::Blocked> blockedGossip(const lint::DeploymentView& view,
     const bool needsUdp = to.flag("cluster.tls-config") == nullptr;
     return needsUdp && std::ranges::none_of(gossipPorts, &deploy::PublishedPort::udp) ? std::optional(lab::Blocked::Udp)
                                                                                       : std::nullopt;
-}
-
-bool isMaskedByLab(const lint::CheckFinding& finding)
-{
-    return finding.severity != lint::Severity::Hint && lint::ruleOf(finding).isMaskedByLab;
 }
 
 } // namespace halab::convert

@@ -16,9 +16,4 @@ std::optional<lab::Blocked> blockedGossip(const lint::DeploymentView& view,
     const std::vector<lint::CheckFinding>& findings, const deploy::DeployedServer& from,
     const deploy::DeployedServer& to);
 
-/// Returns true if the problem in `finding` disappears when the deployment is run as a lab. A lab uses its own machines
-/// and disks, and works around settings that would keep a server from starting. Always false for findings of severity
-/// "hint".
-bool isMaskedByLab(const lint::CheckFinding& finding);
-
 } // namespace halab::convert

@@ -1,13 +1,14 @@
 // Resolves the addresses in the configurations to lab nodes. An address that is unreachable in the deployment stays
 // unreachable in the lab.
 
+#include "base/append_unique.h"
 #include "base/i18n.h"
 #include "base/text.h"
+#include "cluster/design/link_settings.h"
 #include "cluster/design/stand_in_nodes.h"
 #include "cluster/nodes/kinds.h"
 #include "cluster/nodes/names.h"
 #include "convert/server_node.h"
-#include "convert/stand_ins.h"
 #include "convert/translation/job_targets.h"
 #include "convert/translation/reachability.h"
 #include "convert/translation/translation.h"
@@ -202,9 +203,8 @@ void DeploymentTranslator::connectAlerts(const deploy::DeployedServer& server)
             blockRefusedAlerts(server, entry, address);
             if (resolution < AddressResolution::Unknown)
                 m_unreachable.push_back({.from = &server, .address = address, .purpose = AddressPurpose::Alerts});
-            else if (resolution == AddressResolution::Unknown &&
-                std::ranges::find(m_missingAlertmanagers, address.value) == m_missingAlertmanagers.end())
-                m_missingAlertmanagers.push_back(address.value);
+            else if (resolution == AddressResolution::Unknown)
+                appendUnique(m_missingAlertmanagers, address.value);
         }
         if (const auto unsupported = unsupportedDiscoveries(entry.targets); !unsupported.empty())
             m_notes.emplace_back(
@@ -238,8 +238,7 @@ void DeploymentTranslator::connectScrapes(const deploy::DeployedServer& server)
             auto& missingTargets = m_missing[machineAt(server, endpoint.host)].targets[job.name.value];
             if (resolution != AddressResolution::Found && isClosed)
                 m_unreachable.push_back({.from = &server, .address = address, .purpose = AddressPurpose::Scrape});
-            else if (resolution != AddressResolution::Found &&
-                std::ranges::find(missingTargets, endpoint) == missingTargets.end())
+            else if (resolution != AddressResolution::Found && !std::ranges::contains(missingTargets, endpoint))
                 missingTargets.push_back(endpoint);
         }
     }
@@ -256,9 +255,8 @@ void DeploymentTranslator::connectScrapes(const deploy::DeployedServer& server)
 void DeploymentTranslator::assumePeers(const deploy::DeployedServer& server, NodeSpec& node)
 {
     const auto configuredPeers = server.flagsNamed("cluster.peer");
-    const bool areKnown = server.areFlagsKnown
-        ? std::ranges::all_of(configuredPeers, &deploy::SourceValue::known)
-        : !configuredPeers.empty() && std::ranges::all_of(configuredPeers, &deploy::SourceValue::known);
+    const bool areKnown = (server.areFlagsKnown || !configuredPeers.empty()) &&
+        std::ranges::all_of(configuredPeers, &deploy::SourceValue::known);
     const auto& members = m_view.groupOf(server).servers;
     if (areKnown || members.size() < 2 || lint::isGossipOff(server))
         return;
@@ -276,7 +274,7 @@ void DeploymentTranslator::connectAlertmanager(const deploy::DeployedServer& ser
     const bool hasResolvedPeers = m_input.deployment.isRunning || nodesOf(server).size() > 1;
     for (NodeSpec* node : nodesOf(server)) {
         std::vector<std::string> peers;
-        for (const std::string& peer : flagValues(*node, "cluster.peer")) {
+        for (const std::string& peer : lab::flagValuesOf(*node, "cluster.peer")) {
             const AddressResolution resolution = hasResolvedPeers
                 ? AddressResolution::Found
                 : resolveAddress(server, {.value = peer, .location = server.location}, deploy::ServerKind::Alertmanager,
@@ -295,7 +293,7 @@ void DeploymentTranslator::connectAlertmanager(const deploy::DeployedServer& ser
         setFlag(*node, "cluster.peer", peers);
         assumePeers(server, *node);
         for (const auto& [path, text] : node->files)
-            if (path == flagValues(*node, "config.file").back())
+            if (path == lab::flagValuesOf(*node, "config.file").back())
                 addServices(server, lab::notificationEndpointsOf(text));
     }
     blockGossip(server);
@@ -372,8 +370,8 @@ void DeploymentTranslator::simplifyAliases()
             if (!lab::parseHostAlias(simplified))
                 m_notes.emplace_back(
                     formatText(I18n::tr("“%1” is not an address, so nobody answers there."), {simplified}));
-            else if (std::ranges::find(names, simplified) == names.end())
-                names.push_back(simplified);
+            else
+                appendUnique(names, simplified);
         }
         node.names = names;
     }

@@ -58,9 +58,7 @@ void DeploymentTranslator::addMissingNodes()
         node.isInvented = true;
         return m_nodes.emplace_back(std::move(node));
     };
-    const auto hasKind = [&](NodeKind kind) {
-        return std::ranges::find(m_nodes, kind, &NodeSpec::kind) != m_nodes.end();
-    };
+    const auto hasKind = [&](NodeKind kind) { return std::ranges::contains(m_nodes, kind, &NodeSpec::kind); };
     if (!m_missingAlertmanagers.empty() && !hasKind(NodeKind::Receiver))
         addNode(NodeKind::Receiver);
     std::vector<std::string> peers;
@@ -75,7 +73,7 @@ void DeploymentTranslator::addMissingNodes()
         m_guesses.back().missingInput = formatText(I18n::tr("the files of the Alertmanager at %1"), {address});
     }
     for (NodeSpec& node : m_nodes)
-        if (peers.size() > 1 && std::ranges::find(peers, node.name + ":" + std::to_string(gossipPort)) != peers.end())
+        if (peers.size() > 1 && std::ranges::contains(peers, node.name + ":" + std::to_string(gossipPort)))
             setFlag(node, "cluster.peer", peers);
     for (const deploy::DeployedServer* server : m_input.deployment.serversOfKind(deploy::ServerKind::Prometheus))
         if (exports::mainConfigFile(*server) == nullptr)

@@ -1,7 +1,8 @@
 // Converts the servers that were read into nodes. One configuration can represent several instances.
 
+#include "base/append_unique.h"
 #include "base/i18n.h"
-#include "base/text.h"
+#include "cluster/design/link_settings.h"
 #include "cluster/design/stand_in_nodes.h"
 #include "cluster/nodes/release.h"
 #include "convert/server_node.h"
@@ -36,8 +37,8 @@ std::vector<std::string> DeploymentTranslator::addressesOf(const deploy::Deploye
         const bool matchesKind = configOnlyServer.kind == deploy::ServerKind::Alertmanager ||
             (endpoint.port == 9090 && endpoint.host.find("prom") != std::string::npos);
         if (address.known && refersToServer && matchesKind && !lint::isLoopback(endpoint.host) &&
-            std::ranges::find(out, address.value) == out.end() && out.size() < instancesMax)
-            out.push_back(address.value);
+            out.size() < instancesMax)
+            appendUnique(out, address.value);
     };
     for (const deploy::DeployedServer* server : m_input.deployment.serversOfKind(deploy::ServerKind::Prometheus)) {
         if (!server->prometheus)
@@ -83,7 +84,8 @@ void DeploymentTranslator::addInstances(const deploy::DeployedServer& server, co
         [&](const deploy::DeployedServer& other) { return m_view.resourceOf(other) == resource; });
     const bool isReplicaCountUnknown = resource != nullptr && !resource->replicas && serversOfResource == 1;
     const bool isPair = isAlertmanager && isReplicaCountUnknown &&
-        (isConfigOnly(server) ? !hasAlertingConfig : addresses.empty() && !flagValues(node, "cluster.peer").empty());
+        (isConfigOnly(server) ? !hasAlertingConfig
+                              : addresses.empty() && !lab::flagValuesOf(node, "cluster.peer").empty());
     const std::size_t count = isPair ? 2 : std::max<std::size_t>(addresses.size(), 1);
     std::vector<std::string> peers;
     for (std::size_t i = 0; i < count; ++i) {
