@@ -318,7 +318,7 @@ private:
 
 } // namespace
 
-std::vector<HistoryRule> findRulesThatNeedHistory(const deploy::DeployedServer& prometheus)
+std::map<std::string, Duration> findRulesThatNeedHistory(const deploy::DeployedServer& prometheus)
 {
     if (!prometheus.prometheus)
         return {};
@@ -331,11 +331,7 @@ std::vector<HistoryRule> findRulesThatNeedHistory(const deploy::DeployedServer& 
             range = std::max(range, bias.extra);
         }
     }
-    std::vector<HistoryRule> out;
-    out.reserve(rangeByAlert.size());
-    for (const auto& [alert, range] : rangeByAlert)
-        out.push_back({alert, range});
-    return out;
+    return rangeByAlert;
 }
 
 } // namespace halab::pairing

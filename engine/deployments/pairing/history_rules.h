@@ -5,17 +5,12 @@
 
 #include "deploy/deployment.h"
 
+#include <map>
 #include <string>
-#include <vector>
 
 namespace halab::pairing {
 
-struct HistoryRule {
-    std::string alert;
-    Duration range; ///< How old the new server must be to judge the rule as the first does.
-};
-
-/// Returns each alert name once, with its longest range.
-std::vector<HistoryRule> findRulesThatNeedHistory(const deploy::DeployedServer& prometheus);
+/// Returns, by alert name, how old the new server must be to judge the rules of that name as the first does.
+std::map<std::string, Duration> findRulesThatNeedHistory(const deploy::DeployedServer& prometheus);
 
 } // namespace halab::pairing

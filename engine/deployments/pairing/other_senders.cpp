@@ -1,8 +1,9 @@
-#include "pairing/other_senders.h"
+// Finds the programs other than Prometheus that send alerts, such as the rulers of Loki and Thanos.
 
 #include "base/text.h"
 #include "deploy/sources/other_tools.h"
 #include "export/review/missing_values.h"
+#include "pairing/review.h"
 #include "settings/yaml_values.h"
 
 #include <algorithm>

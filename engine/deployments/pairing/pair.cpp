@@ -5,7 +5,6 @@
 #include "deploy/secrets.h"
 #include "export/target.h"
 #include "host/address.h"
-#include "lint/deployment_view.h"
 #include "lint/linter.h"
 #include "lint/rule_table.h"
 #include "pairing/input_checks.h"
@@ -36,8 +35,7 @@ Status checkMachines(const PairDraft& draft, const PairOptions& asked)
         return refuseInput({},
             I18n::tr("This pair runs on one machine. To move its second servers, take it back with --undo "
                      "--apply and run the printed commands. Then make it again with --machine."));
-    const auto isSecond = [](const PairMember& member) { return member.isOnSecondMachine; };
-    if (draft.addsMachine() && std::ranges::none_of(draft.members(), isSecond) &&
+    if (draft.addsMachine() && std::ranges::none_of(draft.members(), &PairMember::isOnSecondMachine) &&
         (hasReplicas || (!draft.isOnOneMachine() && !draft.members().front()->machine.empty())))
         return refuse(
             I18n::tr("HA Lab adds a second machine only to one Prometheus and one Alertmanager on one machine."));

@@ -2,7 +2,6 @@
 
 #include "base/append_unique.h"
 #include "base/edit/line_diff.h"
-#include "base/edit/yaml_nodes.h"
 #include "base/regex.h"
 #include "base/text.h"
 #include "convert/selection.h"
@@ -16,8 +15,6 @@
 #include "lint/server_facts.h"
 #include "lint/sockets.h"
 #include "pairing/kubernetes/kubernetes_review.h"
-#include "pairing/other_senders.h"
-#include "pairing/shared_files.h"
 #include "redact/messages.h"
 #include "redact/secret_lines.h"
 
@@ -131,14 +128,7 @@ void reportOpenPorts(PairPlatform& platform)
         draft.note(I18n::tr("These ports are opened, and must be free: %1."), {list});
 }
 
-} // namespace
-
-std::vector<lint::CheckFinding> checkSelection(deploy::DeploymentInput input, deploy::Deployment selected)
-{
-    input.deployment = std::move(selected);
-    return lint::checkDeployment(input);
-}
-
+/// Returns the deployment of the last reading that has the pair's servers.
 Result<deploy::Deployment> selectPair(const PairDraft& draft)
 {
     deploy::DeploymentInput input = draft.input();
@@ -152,6 +142,14 @@ Result<deploy::Deployment> selectPair(const PairDraft& draft)
     }
     return refuse(I18n::tr(
         "Prometheus and Alertmanager are not deployed together, so HA Lab cannot tell how they reach each other."));
+}
+
+} // namespace
+
+std::vector<lint::CheckFinding> checkSelection(deploy::DeploymentInput input, deploy::Deployment selected)
+{
+    input.deployment = std::move(selected);
+    return lint::checkDeployment(input);
 }
 
 bool isDisconnection(const lint::CheckFinding& finding)

@@ -11,8 +11,6 @@ namespace halab::pairing {
 
 /// Returns the findings of `halab check` for one deployment of `input`.
 std::vector<lint::CheckFinding> checkSelection(deploy::DeploymentInput input, deploy::Deployment selected);
-/// Returns the deployment of the last reading that has the pair's servers.
-Result<deploy::Deployment> selectPair(const PairDraft& draft);
 
 /// Returns true if the finding says that replicas exist, but do not work together.
 bool isDisconnection(const lint::CheckFinding& finding);
@@ -22,6 +20,10 @@ Status reviewChanges(PairPlatform& platform, const std::vector<lint::CheckFindin
 /// Returns the finding with its place and its fix.
 std::string formatFinding(const lint::CheckFinding& finding);
 void reportFinding(PairDraft& draft, const lint::CheckFinding& finding);
+/// Fails if the changes would harm another deployment. Warns if they change one without harm.
+Status checkSharedFiles(PairDraft& draft);
+/// Lists each sender that reaches only one of the Alertmanagers as still single.
+void reportOtherSenders(PairDraft& draft);
 void reportWhatIsSingle(PairDraft& draft, const std::vector<lint::CheckFinding>& findings);
 
 /// Returns what the user can add by hand to `deployment` after `refusal`. Returns no lines if they would not help.

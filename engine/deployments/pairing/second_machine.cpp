@@ -3,7 +3,6 @@
 #include "deploy/sources/compose/project.h"
 #include "deploy/sources/systemd/unit_files.h"
 #include "lint/server_facts.h"
-#include "lint/sockets.h"
 #include "pairing/pair.h"
 
 namespace halab::pairing {
@@ -14,8 +13,7 @@ bool isMarkedAsSecond(const deploy::DeploymentInput& input, const deploy::Deploy
     const std::string mark = server.syntax == deploy::ServerSyntax::Compose
         ? std::string(deploy::compose::otherMachineKey) + ":"
         : std::string(deploy::systemd::configurationFolderComment);
-    return file != input.files.end() &&
-        (file->second.starts_with(mark) || file->second.find("\n" + mark) != std::string::npos);
+    return file != input.files.end() && (file->second.starts_with(mark) || file->second.contains("\n" + mark));
 }
 
 std::vector<std::string> findPairedMachines(const deploy::DeploymentInput& input, const deploy::Deployment& deployment)

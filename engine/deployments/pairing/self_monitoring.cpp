@@ -10,7 +10,6 @@
 #include "export/configuration/pair_needs.h"
 #include "export/configuration/reasons.h"
 #include "export/configuration/second_receiver.h"
-#include "export/configuration/target_selector.h"
 #include "lint/heartbeats.h"
 #include "pairing/heartbeat_url.h"
 #include "pairing/steps.h"

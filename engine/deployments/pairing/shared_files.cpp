@@ -1,4 +1,5 @@
-#include "pairing/shared_files.h"
+// Judges the other deployments that use a changed file, such as a second overlay of one base, or a second Compose file
+// that mounts the same prometheus.yml.
 
 #include "base/text.h"
 #include "convert/selection.h"

@@ -78,7 +78,7 @@ private Q_SLOTS:
             const auto input = deploy::readDeployment(readPairInput("compose", {{"+conf/rules.yml", rules}}));
             const auto found = pairing::findRulesThatNeedHistory(
                 *input.deployment.serversOfKind(deploy::ServerKind::Prometheus).at(0));
-            const std::string range = found.empty() ? "" : formatDuration(found.front().range);
+            const std::string range = found.empty() ? "" : formatDuration(found.begin()->second);
             QVERIFY2(range == row.range, (row.expression + (" gives " + range)).c_str());
         }
     }

@@ -25,8 +25,7 @@ std::string toMachinePath(const std::string& folder, const std::string& path)
 ServicePaths::Mount toMount(const std::string& folder, const deploy::ContainerVolume& volume)
 {
     const deploy::SourceValue& source = volume.source;
-    const bool isKnown =
-        source.known || (source.value.starts_with("~/") && source.value.find('$') == std::string::npos);
+    const bool isKnown = source.known || (source.value.starts_with("~/") && !source.value.contains('$'));
     const bool isBindMount = volume.type == deploy::ContainerVolume::Type::Bind && !volume.document;
     return {.target = deploy::normalizePath(volume.target),
         .source = isBindMount && isKnown ? toMachinePath(folder, source.value) : "",

@@ -39,6 +39,7 @@ private:
     using Definitions = std::vector<std::pair<std::string, yaml::Node>>; ///< Each with its file.
 
     static YamlPlace placeOf(const deploy::DeployedServer& server);
+    const PairMember* findMemberNamed(const std::string& service) const;
     /// Returns the service's definition in each file that has one, in the order in which Compose merges them.
     Definitions readDefinitions(const Service& service) const;
     Status checkKeys(const Service& service, const Definitions& definitions) const;

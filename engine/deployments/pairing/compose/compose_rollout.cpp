@@ -1,9 +1,8 @@
 // The parts of ComposePlatform that list the steps of the rollout, and those of the undo.
 
+#include "base/text.h"
 #include "base/yaml_access.h"
 #include "base/yaml_writer.h"
-#include "deploy/paths.h"
-#include "lint/sockets.h"
 #include "pairing/compose/compose_platform.h"
 #include "pairing/rollout/common_steps.h"
 
@@ -47,10 +46,8 @@ action::Words ComposePlatform::listProjectFiles() const
 action::ControlServices ComposePlatform::control(ServiceVerb verb, action::Words services) const
 {
     const auto isBuilt = [&](const std::string& name) {
-        const auto isIt = [&](const PairMember& member) { return member->baseName() == name; };
-        const auto member = std::ranges::find_if(draft().members(), isIt);
-        const auto paths = member == draft().members().end() ? m_paths.end()
-                                                             : m_paths.find(draft().first((*member)->kind)->baseName());
+        const PairMember* member = findMemberNamed(name);
+        const auto paths = member == nullptr ? m_paths.end() : m_paths.find(draft().first((*member)->kind)->baseName());
         return paths != m_paths.end() && !paths->second.buildPaths.empty();
     };
     if ((verb == ServiceVerb::Start || verb == ServiceVerb::Recreate) && std::ranges::any_of(services, isBuilt))

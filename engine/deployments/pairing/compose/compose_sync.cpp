@@ -4,7 +4,6 @@
 #include "deploy/setups.h"
 #include "export/plan.h"
 #include "pairing/compose/compose_platform.h"
-#include "pairing/compose/compose_sibling.h"
 #include "pairing/rollout/common_steps.h"
 #include "redact/messages.h"
 
@@ -26,13 +25,6 @@ std::string findDataSource(const ServicePaths& paths, const PairMember& member)
     return mount == nullptr || holdsConfiguration ? paths.findSource(member->storage.path) : mount->source;
 }
 
-const PairMember* findMemberNamed(const PairDraft& draft, const std::string& service)
-{
-    const auto found =
-        std::ranges::find(draft.members(), service, [](const auto& member) { return member->baseName(); });
-    return found == draft.members().end() ? nullptr : &*found;
-}
-
 SyncedServer describeServer(const PairMember& member, const ServicePaths& paths)
 {
     SyncedServer out = describeSyncedServer(member, member->baseName());
@@ -45,6 +37,13 @@ SyncedServer describeServer(const PairMember& member, const ServicePaths& paths)
 }
 
 } // namespace
+
+const PairMember* ComposePlatform::findMemberNamed(const std::string& service) const
+{
+    const auto& members = draft().members();
+    const auto found = std::ranges::find(members, service, [](const auto& member) { return member->baseName(); });
+    return found == members.end() ? nullptr : &*found;
+}
 
 std::map<std::string, ServicePaths> ComposePlatform::readPatchedPaths(bool isSecondMachine) const
 {
@@ -59,7 +58,7 @@ std::vector<PathUse> ComposePlatform::listPathUses() const
     const auto services = readPatchedPaths(false);
     std::vector<PathUse> out;
     for (const auto& [name, paths] : services) {
-        const PairMember* member = findMemberNamed(draft(), name);
+        const PairMember* member = findMemberNamed(name);
         if (member == nullptr)
             continue;
         const std::string data = findDataSource(paths, *member);
@@ -79,7 +78,7 @@ std::vector<PathUse> ComposePlatform::listPathUses() const
             out.push_back({path, Role::Foreign, user});
     };
     for (const auto& [name, paths] : services)
-        if (findMemberNamed(draft(), name) == nullptr)
+        if (findMemberNamed(name) == nullptr)
             for (const std::string& path : paths.listAll())
                 addUnlessNeeded(path, name);
     return out;
@@ -126,7 +125,7 @@ Status ComposePlatform::addSyncedPaths(
         for (const auto& [service, other] : m_paths) {
             const bool isShared =
                 std::ranges::contains(other.environmentFiles, file) || (file == ".env" && !other.variables.empty());
-            if (isShared && findMemberNamed(draft(), service) == nullptr &&
+            if (isShared && findMemberNamed(service) == nullptr &&
                 !redact::findSecretsInFiles({{name, draft().text(name)}}).empty())
                 return refuseSharedSecrets(name, service, first->baseName());
         }

@@ -1,5 +1,6 @@
 // Describes how changed manifests and Helm values reach the cluster, and how the pods come to read them.
 
+#include "base/ascii.h"
 #include "base/text.h"
 #include "base/yaml_writer.h"
 #include "deploy/sources/commands.h"
@@ -8,7 +9,6 @@
 #include "pairing/kubernetes/kubernetes_steps.h"
 
 #include <algorithm>
-#include <cctype>
 #include <map>
 #include <optional>
 #include <set>
@@ -371,10 +371,8 @@ std::vector<RolloutStep> describeKubernetesUndo(PairDraft& draft)
     RolloutStep removal{.text = I18n::tr("Delete what the pair had added. A remaining budget would block each drain.")};
     std::map<std::string, action::Words> byNamespace;
     for (const Manifest& object : rollout.listAddedObjects()) {
-        std::string kind = object.kind;
-        std::ranges::transform(kind, kind.begin(), [](unsigned char c) { return static_cast<char>(std::tolower(c)); });
         if (object.kind != "PersistentVolumeClaim")
-            byNamespace[object.nameSpace].push_back(kind + "/" + object.name);
+            byNamespace[object.nameSpace].push_back(lowerAscii(object.kind) + "/" + object.name);
         else if (rollout.isGitOps())
             draft.warn(I18n::tr("If your controller prunes, it deletes the claim %1 with its data."), {object.name});
     }

@@ -3,7 +3,7 @@
 #include "base/i18n.h"
 #include "base/shell_quote.h"
 #include "base/text.h"
-#include "export/configuration/startup_needs.h"
+#include "export/targets/shell_functions.h"
 
 #include <algorithm>
 #include <iterator>

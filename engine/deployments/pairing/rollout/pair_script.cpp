@@ -4,7 +4,6 @@
 #include "base/text.h"
 #include "deploy/pair_files.h"
 #include "export/plan.h"
-#include "pairing/rollout/pair_script_text.h"
 
 #include <algorithm>
 #include <functional>

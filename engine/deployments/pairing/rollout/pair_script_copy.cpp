@@ -1,7 +1,7 @@
 // The part of pair.sh that copies files. The first machine sends a list with owners, modes and checksums. The second
 // installs it, and remembers which paths it has written, so that it replaces and removes no other.
 
-#include "pairing/rollout/pair_script_text.h"
+#include "pairing/rollout/pair_script.h"
 
 namespace halab::pairing {
 

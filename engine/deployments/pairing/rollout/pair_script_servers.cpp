@@ -1,7 +1,7 @@
 // The parts of pair.sh that act on the servers, and its commands.
 
 #include "export/targets/shell_functions.h"
-#include "pairing/rollout/pair_script_text.h"
+#include "pairing/rollout/pair_script.h"
 
 namespace halab::pairing {
 

@@ -1,10 +1,8 @@
 #include "pairing/rollout/rollout.h"
 
 #include "base/append_unique.h"
-#include "base/durations.h"
 #include "deploy/pair_files.h"
 #include "deploy/paths.h"
-#include "lint/sockets.h"
 #include "pairing/history_rules.h"
 #include "pairing/rollout/pair_script.h"
 #include "pairing/rollout/receiver_tests.h"
@@ -47,20 +45,20 @@ void addSilenceStep(const PairPlatform& platform, std::vector<RolloutStep>& step
     PairDraft& draft = platform.draft();
     const auto servers = draft.members(ServerKind::Prometheus);
     const auto rules =
-        servers.back().isNew ? findRulesThatNeedHistory(*servers.front().server) : std::vector<HistoryRule>();
+        servers.back().isNew ? findRulesThatNeedHistory(*servers.front().server) : std::map<std::string, Duration>();
     if (rules.empty())
         return;
     RolloutStep step{.text = I18n::tr("Silence the alerts that need more history than the new Prometheus has. That "
                                       "also mutes them when they are true, so watch those things yourself meanwhile.")};
     std::vector<std::string> names;
-    for (const HistoryRule& rule : rules) {
+    for (const auto& [alert, range] : rules) {
         if (names.size() < namesMax)
-            names.push_back(rule.alert);
+            names.push_back(alert);
         // The rollout itself takes time, too.
-        const auto duration = std::chrono::ceil<std::chrono::hours>(rule.range + std::chrono::minutes{30});
+        const auto duration = std::chrono::ceil<std::chrono::hours>(range + std::chrono::minutes{30});
         step.actions.emplace_back(makeAmtoolAction(platform,
             {"silence", "add", "--author=pair", "--comment=The second Prometheus has no history yet",
-                "--duration=" + std::to_string(duration.count()) + "h", "alertname=\"" + rule.alert + "\""}));
+                "--duration=" + std::to_string(duration.count()) + "h", "alertname=\"" + alert + "\""}));
     }
     draft.warn(I18n::tr("The new Prometheus starts empty, and would page falsely: %1. A step silences that."),
         {joined(names) + (rules.size() > namesMax ? ", …" : "")});

@@ -66,8 +66,7 @@ Status checkIsOwnFile(const deploy::DeploymentInput& input, const std::string& f
     const auto found = input.files.find(file);
     if (found == input.files.end() ? !input.unread.contains(file) : found->second.starts_with(header))
         return {};
-    return fail(ErrorKind::Unsupported,
-        formatText(I18n::tr("HA Lab saves the rollout in %1, but you have a file of that name. Rename it."), {file}));
+    return refuse(I18n::tr("HA Lab saves the rollout in %1, but you have a file of that name. Rename it."), {file});
 }
 
 std::string describeSavedFile() { return I18n::tr("The commands of the rollout stay with your files."); }

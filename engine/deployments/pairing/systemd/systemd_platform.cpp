@@ -153,8 +153,7 @@ Status SystemdPlatform::addFirstArguments(
     const ServerUnit unit = unitOf(member);
     const std::string &file = unit.files.defaultsFile, &text = draft().text(file),
                       line = "ARGS=\"" + joined(arguments, " ") + '"';
-    if (file.empty() || line.find('$') != std::string::npos ||
-        (member->environment.contains("ARGS") && !emptyArguments.matches(text)))
+    if (file.empty() || line.contains('$') || (member->environment.contains("ARGS") && !emptyArguments.matches(text)))
         return refuseToChange(member->location.file);
     draft().write(
         file, emptyArguments.matches(text) ? emptyArguments.replaceAll(text, line) : withFinalLine(text, line), reason);

@@ -2,13 +2,13 @@
 
 #include "base/append_unique.h"
 #include "deploy/paths.h"
+#include "deploy/setups.h"
 #include "export/plan.h"
 #include "pairing/rollout/common_steps.h"
 #include "pairing/systemd/systemd_platform.h"
 #include "redact/messages.h"
 
 #include <algorithm>
-#include <array>
 
 namespace halab::pairing {
 
@@ -20,8 +20,7 @@ using PathKind = SyncedPath::Kind;
 std::size_t findServerProgram(const std::vector<std::string>& words, ServerKind kind)
 {
     const auto isServer = [&](const std::string& word) {
-        return word.find('=') == std::string::npos &&
-            fileNameOf(word).find(exports::programName(kind)) != std::string_view::npos;
+        return !word.contains('=') && fileNameOf(word).contains(exports::programName(kind));
     };
     const auto found = std::ranges::find_if(words, isServer);
     return found == words.end() ? 0 : std::size_t(found - words.begin());

@@ -4,11 +4,10 @@
 #include "base/edit/line_diff.h"
 #include "base/i18n.h"
 #include "base/text.h"
+#include "pairing/draft.h"
 #include "redact/messages.h"
 
 #include <algorithm>
-#include <optional>
-#include <span>
 
 namespace halab::pairing {
 
@@ -174,12 +173,9 @@ FileUndo recordFileUndo(const std::string& file, const std::string& before, cons
 Result<RevertedFile> revertFile(const std::string& file, const std::string& text, const FileUndo& undo)
 {
     if (!undo.digest)
-        return std::unexpected(Error{.kind = ErrorKind::Unsupported,
-            .message =
-                I18n::tr("The patch replaced a secret here, and the record has no copy of it. Take this file from "
-                         "your backup, remove its lines from the record, and try again."),
-            .file = file,
-            .line = 1});
+        return refuseAt({.file = file, .line = 1},
+            I18n::tr("The patch replaced a secret here, and the record has no copy of it. Take this file from "
+                     "your backup, remove its lines from the record, and try again."));
     const bool isUnedited = undo.digest == digestFile(text);
     const HunkFinder finder(file, text, undo.lineHashes);
     RevertedFile out;

@@ -3,7 +3,6 @@
 #include "base/edit/line_diff.h"
 #include "base/i18n.h"
 #include "base/regex.h"
-#include "base/text.h"
 #include "deploy/pair_files.h"
 #include "lint/linter.h"
 
@@ -37,12 +36,10 @@ Status checkServersAreSingle(const PairDraft& draft)
         auto members = draft.members(kind);
         std::erase_if(members, [](const PairMember& member) { return member.isNew; });
         if (members.size() > 1)
-            return std::unexpected(Error{.kind = ErrorKind::Unsupported,
-                .message = formatText(I18n::tr("%1 would be left beside %2. It was added or changed after the patch. "
-                                               "Take that edit back, and try again."),
-                    {members.back()->name, members.front()->name}),
-                .file = members.back()->location.file,
-                .line = members.back()->location.line});
+            return refuseAt(members.back()->location,
+                I18n::tr("%1 would be left beside %2. It was added or changed after the patch. "
+                         "Take that edit back, and try again."),
+                {members.back()->name, members.front()->name});
     }
     return {};
 }
@@ -50,9 +47,8 @@ Status checkServersAreSingle(const PairDraft& draft)
 std::vector<deploy::SourceValue> listUsedAddresses(const deploy::DeployedServer& server)
 {
     std::vector<deploy::SourceValue> out;
-    for (const deploy::ServerFlag& flag : server.flags)
-        if (flag.name == "cluster.peer")
-            out.push_back(flag.value);
+    for (const deploy::SourceValue* peer : server.flagsNamed("cluster.peer"))
+        out.push_back(*peer);
     if (!server.prometheus)
         return out;
     for (const deploy::ScrapeJob& job : server.prometheus->jobs)

@@ -5,6 +5,7 @@
 #include "base/i18n.h"
 #include "base/text.h"
 #include "base/url.h"
+#include "export/plan.h"
 #include "pairing/pair.h"
 
 #include <algorithm>
@@ -19,11 +20,6 @@ namespace {
 
 constexpr std::string_view recordHeader = "halab-pair 2\n", firstRecordHeader = "halab-pair 1\n";
 constexpr std::size_t recordedPatchesMax = 500, recordLinesMax = 500'000;
-
-std::string_view nameRecordedKind(deploy::ServerKind kind)
-{
-    return kind == deploy::ServerKind::Prometheus ? "prometheus" : "alertmanager";
-}
 
 std::string formatFileUndo(const std::string& path, const FileUndo& file)
 {
@@ -105,7 +101,7 @@ private:
         }
         if (key == "servers") {
             for (const auto kind : {deploy::ServerKind::Prometheus, deploy::ServerKind::Alertmanager})
-                if (std::ranges::count(values, nameRecordedKind(kind)) > 0)
+                if (std::ranges::count(values, exports::programName(kind)) > 0)
                     patch.kinds.insert(kind);
             return patch.kinds.size() == values.size();
         }
@@ -167,7 +163,7 @@ std::string formatUndoRecord(const UndoRecord& record)
         if (!patch.machines.empty())
             out += "machines " + joined(patch.machines, " ") + "\n";
         if (!patch.kinds.empty())
-            out += "servers " + joined(patch.kinds, " ", nameRecordedKind) + "\n";
+            out += "servers " + joined(patch.kinds, " ", exports::programName) + "\n";
         if (!patch.errors.empty())
             out += "errors " + joined(patch.errors, " ") + "\n";
         for (const auto& [path, digest] : patch.addedFiles)
