@@ -386,8 +386,8 @@ std::optional<RootCause> detectUndeliveredAlert(
         if (auto drop = detectRelabelDrop(context, acceptedPost == nullptr ? node : acceptedPost->node);
             drop || acceptedPost != nullptr)
             return drop;
-    const bool usesLoadBalancer = std::ranges::any_of(
-        context.checkFindings, [](const auto& finding) { return finding.rule == lint::alertsThroughLoadBalancer.id; });
+    const bool usesLoadBalancer =
+        std::ranges::contains(context.checkFindings, lint::alertsThroughLoadBalancer.id, &lint::CheckFinding::rule);
     RootCause out;
     if (firstPost(kind::alertPost, balancers) != nullptr ||
         (usesLoadBalancer && firstPost(kind::alertPost, alertmanagers) == nullptr)) {
@@ -443,7 +443,9 @@ std::optional<RootCause> detectRelabelDrop(const FindingContext& context, const 
                 .explanation = lint::formatMessage(I18n::tr("%1 fires %2, but its alert relabelling drops the alert."),
                     lint::asSubject(node), field::alertName(*fired)),
                 .advice = I18n::tr("Let every replica send all its alerts. Alertmanager merges equal ones.")};
-            removeListItem(context, out, deploy::locationOf(list->items[i], map.file));
+            const SourceLocation item = deploy::locationOf(list->items[i], map.file);
+            addLocation(context, out, item);
+            addEdit(out, context.view.files().removeItem(item));
             return out;
         }
         labels = &map == &maps.front() ? relabelled : labels;

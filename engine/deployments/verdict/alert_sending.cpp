@@ -162,9 +162,7 @@ std::optional<RootCause> detectMissingNotification(const FindingContext& context
         return out;
     }
     const NodeNameList survivors = context.survivors(deploy::ServerKind::Alertmanager);
-    const auto isFromSurvivor = [&](const Event* decision) {
-        return std::ranges::find(survivors, decision->node) != survivors.end();
-    };
+    const auto isFromSurvivor = [&](const Event* decision) { return std::ranges::contains(survivors, decision->node); };
     const auto allDecisions = context.trace.eventsOfKind(kind::decision, context.windowStart, context.windowEnd);
     const auto other = std::ranges::find_if(allDecisions, isFromSurvivor);
     if (other == allDecisions.end() || std::ranges::any_of(decisions, isFromSurvivor))
@@ -309,10 +307,8 @@ std::optional<RootCause> detectDuplicateNotification(const FindingContext& conte
 
 std::optional<RootCause> detectReceiverTimeout(const FindingContext& context)
 {
-    const auto isSlow = [](const drill::DrillFailure& failure) {
-        return failure.kind == drill::DrillFailure::Kind::SlowReceiver;
-    };
-    if (std::ranges::none_of(context.finding.run.failures, isSlow))
+    const auto& failures = context.finding.run.failures;
+    if (!std::ranges::contains(failures, drill::DrillFailure::Kind::SlowReceiver, &drill::DrillFailure::kind))
         return std::nullopt;
     for (const Event* failed : context.receiverEvents(kind::notificationFailed, context.finding.run.failureStart)) {
         const deploy::DeployedIntegration* integration = context.integration(*failed);

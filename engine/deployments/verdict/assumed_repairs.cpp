@@ -2,8 +2,8 @@
 
 #include "base/edit/yaml_nodes.h"
 #include "base/i18n.h"
+#include "cluster/design/link_settings.h"
 #include "cluster/nodes/kinds.h"
-#include "convert/server_node.h"
 #include "deploy/sources/kubernetes/charts.h"
 #include "drill/delivery_survey.h"
 #include "drill/test_files.h"
@@ -12,7 +12,6 @@
 #include <functional>
 #include <string>
 #include <tuple>
-#include <utility>
 
 namespace halab::verdict {
 
@@ -24,7 +23,7 @@ void editNodeConfigurations(DrillCluster& cluster, lab::NodeKind kind, const std
 {
     // If a file cannot be edited, the next survey shows that the repair has no effect.
     for (lab::NodeSpec& node : cluster.nodes)
-        if (const auto paths = convert::flagValues(node, "config.file"); node.kind == kind && !paths.empty())
+        if (const auto paths = lab::flagValuesOf(node, "config.file"); node.kind == kind && !paths.empty())
             std::ignore = drill::editYamlFile(node, paths.back(), change);
 }
 
@@ -48,8 +47,7 @@ void eraseTemplatedMembers(yaml::Node& node)
 {
     // Slack's fields and actions are invalid without their texts.
     std::erase_if(node.members, [](const yaml::Member& member) {
-        return member.value.scalar.find("{{") != std::string::npos || member.key.scalar == "fields" ||
-            member.key.scalar == "actions";
+        return member.value.scalar.contains("{{") || member.key.scalar == "fields" || member.key.scalar == "actions";
     });
     std::ranges::for_each(node.items, eraseTemplatedMembers);
     std::ranges::for_each(node.members, eraseTemplatedMembers, &yaml::Member::value);

@@ -1,6 +1,6 @@
 #pragma once
 
-// The detectors that findRootCause() tries. Each returns std::nullopt unless the trace shows its cause.
+// The root cause analysis of drill findings. Each detector returns std::nullopt unless the trace shows its cause.
 
 #include "verdict/cause.h"
 #include "verdict/finding_context.h"
@@ -8,6 +8,10 @@
 #include <optional>
 
 namespace halab::verdict {
+
+/// Finds the cause of a drill finding. The cause is based on the events of the run; the files only supply the
+/// responsible lines and a repair. The repair has its edits, but has not been tested yet.
+RootCause findRootCause(const FindingContext& context);
 
 // Causes on the path of an alert that was lost, late or wrongly resolved (alert_path_detectors.cpp).
 /// Finds the root cause of an alert that was lost, late or wrongly resolved. Determines where the alert got stuck on

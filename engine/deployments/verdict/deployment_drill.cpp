@@ -1,6 +1,5 @@
 #include "verdict/deployment_drill.h"
 
-#include "base/durations.h"
 #include "base/edit/text_edit.h"
 #include "base/i18n.h"
 #include "base/text.h"
@@ -12,8 +11,8 @@
 #include "redact/messages.h"
 #include "verdict/assumed_repairs.h"
 #include "verdict/baseline_findings.h"
+#include "verdict/cause_detectors.h"
 #include "verdict/doubts.h"
-#include "verdict/root_cause.h"
 
 #include <algorithm>
 #include <utility>
@@ -330,9 +329,8 @@ DeploymentDrillResult DeploymentDrill::State::result() const
 
 const RootCause* DeploymentDrillResult::causeOf(std::size_t findingIndex) const
 {
-    const auto found = std::ranges::find_if(causes, [&](const RootCause& cause) {
-        return std::ranges::find(cause.findingIndices, findingIndex) != cause.findingIndices.end();
-    });
+    const auto found = std::ranges::find_if(
+        causes, [&](const RootCause& cause) { return std::ranges::contains(cause.findingIndices, findingIndex); });
     return found == causes.end() ? nullptr : &*found;
 }
 

@@ -150,11 +150,8 @@ std::map<std::string, std::string> FindingContext::receivedLabels(const std::str
 {
     const auto received = trace.eventsOfKind(kind::alertReceived);
     const auto first = std::ranges::find(received, node, &Event::node);
-    std::map<std::string, std::string> out;
-    if (first != received.end())
-        for (const auto& [name, value] : TraceQuery::parseLabels(field::labels(**first)))
-            out.emplace(name, value);
-    return out;
+    const auto labels = first != received.end() ? TraceQuery::parseLabels(field::labels(**first)) : model::Labels();
+    return {labels.begin(), labels.end()};
 }
 
 std::vector<const deploy::DeployedRoute*> FindingContext::matchingRoutes(const std::string& node) const

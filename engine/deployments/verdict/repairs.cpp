@@ -3,14 +3,13 @@
 #include "base/durations.h"
 #include "base/regex.h"
 #include "base/text.h"
-#include "deploy/paths.h"
 #include "export/configuration/heartbeat_routes.h"
 #include "export/configuration/pair_needs.h"
 #include "export/configuration/second_receiver.h"
 #include "export/plan.h"
 #include "lint/server_facts.h"
 #include "settings/yaml_values.h"
-#include "verdict/self_monitoring_repair.h"
+#include "tracking/event_fields.h"
 
 #include <algorithm>
 #include <array>
@@ -93,22 +92,6 @@ std::array<SourceLocation, 2> findLabelOwners(
     return out;
 }
 
-/// Adds the edit that sets `key` in the mapping at `map` of `server`, and the line that it changes. Returns false if
-/// the files do not allow that.
-bool setMember(const FindingContext& context, RootCause& cause, const deploy::DeployedServer& server,
-    const SourceLocation& map, const std::string& key, Duration duration)
-{
-    const yaml::Node* value = valueAt(server, map, key);
-    addLocation(context, cause, value == nullptr ? map : deploy::locationOf(*value, map.file));
-    if (server.isOperatorManaged || mapAt(server, map) == nullptr)
-        return false;
-    auto edit = value != nullptr ? edit::newValue(*value, map.file, formatDuration(duration))
-                                 : context.view.files().addMember(map, key + ": " + formatDuration(duration));
-    const bool isPossible = edit.has_value();
-    addEdit(cause, std::move(edit));
-    return isPossible;
-}
-
 } // namespace
 
 void addPeers(const FindingContext& context, RootCause& cause)
@@ -160,8 +143,7 @@ void raiseSeverity(const FindingContext& context, RootCause& cause, const std::s
     const std::string urgent = exports::findPagingSeverity(context.view.deployment());
     for (const std::string& node : context.nodes(deploy::ServerKind::Prometheus)) {
         const deploy::AlertRule* rule = context.rule(node, name);
-        const auto* labels =
-            rule == nullptr ? nullptr : yaml::memberOf(mapAt(context.server(node), rule->location), "labels");
+        const auto* labels = rule == nullptr ? nullptr : valueAt(context.server(node), rule->location, "labels");
         if (const auto* severity = yaml::memberOf(labels, "severity");
             severity != nullptr && severity->scalar != urgent) {
             addLocation(context, cause, deploy::locationOf(*severity, rule->location.file));
@@ -173,12 +155,10 @@ void raiseSeverity(const FindingContext& context, RootCause& cause, const std::s
 void raiseReceiverTimeout(const FindingContext& context, RootCause& cause, const Event& failure)
 {
     for (const std::string& node : context.nodes(deploy::ServerKind::Alertmanager)) {
-        Event failureAtNode = failure;
-        failureAtNode.node = node;
-        const deploy::DeployedIntegration* integration = context.integration(failureAtNode);
-        if (const auto* value = integration == nullptr
-                ? nullptr
-                : yaml::memberOf(mapAt(context.server(node), integration->location), "timeout")) {
+        const auto* integration = context.integration(node, field::receiver(failure), field::integration(failure));
+        if (integration == nullptr)
+            continue;
+        if (const auto* value = valueAt(context.server(node), integration->location, "timeout")) {
             addLocation(context, cause, deploy::locationOf(*value, integration->location.file));
             addEdit(cause, edit::newValue(*value, integration->location.file, "15s"));
         }
@@ -350,16 +330,20 @@ void addAlertRule(
         }
 }
 
-void removeListItem(const FindingContext& context, RootCause& cause, const SourceLocation& item)
-{
-    addLocation(context, cause, item);
-    addEdit(cause, context.view.files().removeItem(item));
-}
-
-void setDuration(const FindingContext& context, RootCause& cause, const std::string& node, const SourceLocation& map,
+bool setDuration(const FindingContext& context, RootCause& cause, const std::string& node, const SourceLocation& map,
     std::string_view key, Duration duration)
 {
-    setMember(context, cause, context.server(node), map, std::string(key), duration);
+    const deploy::DeployedServer& server = context.server(node);
+    const yaml::Node* value = valueAt(server, map, key);
+    addLocation(context, cause, value == nullptr ? map : deploy::locationOf(*value, map.file));
+    if (server.isOperatorManaged || mapAt(server, map) == nullptr)
+        return false;
+    auto edit = value != nullptr
+        ? edit::newValue(*value, map.file, formatDuration(duration))
+        : context.view.files().addMember(map, std::string(key) + ": " + formatDuration(duration));
+    const bool isPossible = edit.has_value();
+    addEdit(cause, std::move(edit));
+    return isPossible;
 }
 
 void shortenIntervals(const FindingContext& context, RootCause& cause, const drill::DrillTestAlert& alert,
@@ -376,7 +360,7 @@ void shortenIntervals(const FindingContext& context, RootCause& cause, const dri
         const SourceLocation global = context.locationOfKey(node, {"global"});
         const auto set = [&](const SourceLocation& map, SettingChange::Scope scope, const std::string& key,
                              Duration value) {
-            areEditsComplete = setMember(context, cause, server, map, key, value) && areEditsComplete;
+            areEditsComplete = setDuration(context, cause, node, map, key, value) && areEditsComplete;
             settings.push_back({scope, key, formatDuration(value), scope == Job ? alert.job : alert.name});
         };
         const deploy::AlertRule& rule = *context.rule(node, alert.name);

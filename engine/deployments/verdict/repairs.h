@@ -11,8 +11,8 @@
 namespace halab::verdict {
 
 /// Adds an edit to `cause` that sets the YAML key `key` to `duration` in the configuration of `node`. `map` is where
-/// the key's mapping begins.
-void setDuration(const FindingContext& context, RootCause& cause, const std::string& node, const SourceLocation& map,
+/// the key's mapping begins. Returns false if the files do not allow that.
+bool setDuration(const FindingContext& context, RootCause& cause, const std::string& node, const SourceLocation& map,
     std::string_view key, Duration duration);
 /// Suggests that each Prometheus scrape and evaluate for `alert` at least as often as `intervals` say.
 void shortenIntervals(const FindingContext& context, RootCause& cause, const drill::DrillTestAlert& alert,
@@ -20,8 +20,6 @@ void shortenIntervals(const FindingContext& context, RootCause& cause, const dri
 /// Suggests routes that give the finding's alert, which the Alertmanager `node` cannot deliver, to a second receiver.
 /// Returns that receiver's name, or an empty string if there is none to spare.
 std::string addSecondReceiver(const FindingContext& context, RootCause& cause, const std::string& node);
-/// Suggests removing the list item that begins at `item`.
-void removeListItem(const FindingContext& context, RootCause& cause, const SourceLocation& item);
 /// Suggests giving each Alertmanager a --cluster.peer list of all Alertmanagers. The peers' host names are taken from
 /// the Prometheus configuration. Does nothing if any Alertmanager already has the flag.
 void addPeers(const FindingContext& context, RootCause& cause);
@@ -53,6 +51,9 @@ void copyRule(
     const FindingContext& context, RootCause& cause, const std::string& node, const drill::DrillTestAlert& alert);
 /// Suggests resetting each configured timeout for sending alerts to the default, 10s.
 void resetSendTimeouts(const FindingContext& context, RootCause& cause);
+/// Suggests that the servers watch each other, and returns true. Returns false if a server is already scraped, or if
+/// the input is not a lab, because only a lab tells at which address each server reaches the others.
+bool addSelfMonitoring(const FindingContext& context, RootCause& cause);
 /// Adds a suggested repair to `cause`: a new alerting rule with `name` and `expression`. The rule goes to each
 /// Prometheus that already has alerting rules. If no server is scraped, suggests addSelfMonitoring() instead.
 void addAlertRule(

@@ -1,4 +1,4 @@
-#include "verdict/root_cause.h"
+// The entry point of the root cause analysis of drill findings.
 
 #include "base/i18n.h"
 #include "host/vocabulary.h"

@@ -1,14 +1,14 @@
-#include "verdict/self_monitoring_repair.h"
+// The repair for a cluster whose servers nobody scrapes: the jobs and rules with which an export makes them watch each
+// other.
 
 #include "base/edit/annotated_line.h"
 #include "base/gotext.h"
-#include "base/text.h"
-#include "cluster/nodes/kinds.h"
 #include "cluster/nodes/wiring.h"
 #include "drill/failure_effects.h"
 #include "export/configuration/pair_needs.h"
 #include "export/plan.h"
 #include "settings/yaml_values.h"
+#include "verdict/repairs.h"
 
 #include <algorithm>
 

@@ -9,7 +9,6 @@
 #include "tracking/event_fields.h"
 #include "verdict/cause_detectors.h"
 #include "verdict/repairs.h"
-#include "verdict/self_monitoring_repair.h"
 
 #include <algorithm>
 
