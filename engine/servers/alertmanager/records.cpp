@@ -1,5 +1,7 @@
 #include "alertmanager/records.h"
 
+#include "model/wire_writer.h"
+
 #include <google/protobuf/message_lite.h>
 
 #include <cstdint>
@@ -11,13 +13,6 @@ namespace {
 constexpr std::int64_t goZeroSeconds = -62'135'596'800; // 0001-01-01T00:00:00Z
 constexpr std::int64_t nanosPerSecond = 1'000'000'000;
 constexpr std::size_t varintBytesMax = 5;
-
-void appendVarint(std::string& out, std::uint64_t value)
-{
-    for (; value >= 0x80; value >>= 7)
-        out += static_cast<char>(0x80 | (value & 0x7f));
-    out += static_cast<char>(value);
-}
 
 } // namespace
 
@@ -61,7 +56,7 @@ pb::Timestamp zeroTimestamp() { return toTimestamp(zeroTime); }
 void appendRecord(std::string& out, const google::protobuf::MessageLite& message)
 {
     const auto bytes = message.SerializeAsString();
-    appendVarint(out, bytes.size());
+    model::WireWriter(out).writeVarint(bytes.size());
     out += bytes;
 }
 

@@ -2,7 +2,7 @@
 // in a request and appear in the response.
 
 #include "bench.h"
-#include "prometheus/remote/wire_reader.h"
+#include "model/wire_reader.h"
 #include "prometheus/remote/write_request.h"
 #include "support/registry.h"
 #include "support/remote_write.h"
@@ -20,7 +20,7 @@ class RemoteReadTest : public QObject {
         const auto body = unsnappy(response.body, 1'000'000);
         if (response.status != 200 || !body)
             return QString::fromStdString(std::to_string(response.status) + " " + response.body);
-        prometheus::WireReader reader(*body, "ReadResponse");
+        model::WireReader reader(*body, "ReadResponse");
         std::string_view result;
         if (!reader.next() || !reader.bytes("Results", result))
             return "no result";

@@ -1,5 +1,8 @@
 #include "alertmanager/gossip/tls_record.h"
 
+#include "model/wire_reader.h"
+#include "model/wire_writer.h"
+
 #include <cstdint>
 
 namespace halab::alertmanager {
@@ -9,124 +12,39 @@ namespace {
 constexpr std::string_view tlsRecordVersion = "v0.1.0";
 constexpr std::size_t lengthBytes = 4;
 
-void appendVarint(std::string& out, std::uint64_t value)
-{
-    for (; value >= 0x80; value >>= 7)
-        out += static_cast<char>(value | 0x80);
-    out += static_cast<char>(value);
-}
-
-void appendField(std::string& out, int number, std::string_view bytes)
-{
-    if (bytes.empty())
-        return;
-    appendVarint(out, static_cast<std::uint64_t>(number) << 3 | 2);
-    appendVarint(out, bytes.size());
-    out += bytes;
-}
-
-/// Reads protobuf's wire format; after a failure everything else is nothing.
-class WireReader {
-public:
-    explicit WireReader(std::string_view bytes) : m_rest(bytes) {}
-
-    bool atEnd() const { return m_rest.empty(); }
-    bool isGood() const { return m_good; }
-
-    std::uint64_t varint()
-    {
-        std::uint64_t value = 0;
-        for (unsigned shift = 0; shift < 64 && !m_rest.empty(); shift += 7) {
-            const auto byte = static_cast<unsigned char>(m_rest.front());
-            m_rest.remove_prefix(1);
-            value |= static_cast<std::uint64_t>(byte & 0x7F) << shift;
-            if (byte < 0x80)
-                return value;
-        }
-        return failed();
-    }
-
-    std::string_view bytes()
-    {
-        const auto size = varint();
-        if (!m_good || size > m_rest.size())
-            return failed(), std::string_view{};
-        const auto out = m_rest.substr(0, size);
-        m_rest.remove_prefix(size);
-        return out;
-    }
-
-    /// A field of no interest.
-    void skip(std::uint64_t wireType)
-    {
-        const auto fixed = [this](std::size_t size) {
-            if (size > m_rest.size())
-                failed();
-            else
-                m_rest.remove_prefix(size);
-        };
-        switch (wireType) {
-        case 0:
-            varint();
-            break;
-        case 1:
-            fixed(8);
-            break;
-        case 2:
-            bytes();
-            break;
-        case 5:
-            fixed(4);
-            break;
-        default:
-            failed();
-        }
-    }
-
-private:
-    std::uint64_t failed()
-    {
-        m_good = false;
-        m_rest = {};
-        return 0;
-    }
-
-    std::string_view m_rest;
-    bool m_good = true;
-};
-
 Result<TlsRecord> decodeMessage(std::string_view message)
 {
-    WireReader reader(message);
+    model::WireReader reader(message, "MemberlistMessage");
     TlsRecord record;
-    std::string version;
+    std::string_view version, from, packet;
     std::uint64_t kind = 0;
-    while (!reader.atEnd()) {
-        const auto tag = reader.varint();
+    for (std::uint64_t tag = 0; !reader.atEnd() && reader.readVarint(tag);) {
         switch (tag) {
         case 1 << 3 | 2:
-            version = reader.bytes();
+            reader.readLength(version);
             break;
         case 2 << 3 | 0:
-            kind = reader.varint();
+            reader.readVarint(kind);
             break;
         case 3 << 3 | 2:
-            record.from = reader.bytes();
+            reader.readLength(from);
             break;
         case 4 << 3 | 2:
-            record.packet = reader.bytes();
+            reader.readLength(packet);
             break;
         default:
-            reader.skip(tag & 7);
+            reader.skipValue(model::wireTypeOf(tag));
         }
     }
-    if (!reader.isGood())
+    if (!reader.ok())
         return fail(ErrorKind::InvalidInput, "error parsing message");
     if (version != tlsRecordVersion)
         return fail(ErrorKind::InvalidInput, "tls memberlist message version incompatible");
     if (kind > static_cast<std::uint64_t>(TlsRecord::Kind::Packet))
         return fail(ErrorKind::InvalidInput, "could not read from either stream or packet channel");
     record.kind = static_cast<TlsRecord::Kind>(kind);
+    record.from = from;
+    record.packet = packet;
     return record;
 }
 
@@ -135,13 +53,11 @@ Result<TlsRecord> decodeMessage(std::string_view message)
 std::string encodeTlsRecord(const TlsRecord& record)
 {
     std::string message;
-    appendField(message, 1, tlsRecordVersion);
-    if (record.kind == TlsRecord::Kind::Packet) {
-        appendVarint(message, 2 << 3 | 0);
-        appendVarint(message, static_cast<std::uint64_t>(record.kind));
-    }
-    appendField(message, 3, record.from);
-    appendField(message, 4, record.packet);
+    model::WireWriter writer(message);
+    writer.writeString(1, tlsRecordVersion);
+    writer.writeUint64(2, static_cast<std::uint64_t>(record.kind));
+    writer.writeString(3, record.from);
+    writer.writeString(4, record.packet);
     std::string out;
     for (std::size_t i = 0; i < lengthBytes; ++i)
         out += static_cast<char>(message.size() >> (8 * i) & 0xFF);

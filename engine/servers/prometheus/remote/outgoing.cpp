@@ -1,6 +1,6 @@
 #include "prometheus/remote/outgoing.h"
 
-#include "prometheus/remote/wire_writer.h"
+#include "model/wire_writer.h"
 
 #include <algorithm>
 #include <array>
@@ -15,11 +15,11 @@ namespace {
 constexpr std::array<std::string_view, 8> metricTypes{
     "unknown", "counter", "gauge", "histogram", "gaugehistogram", "summary", "info", "stateset"};
 
-void writeLabelPairs(WireWriter& out, const model::Labels& labels, std::string& scratch)
+void writeLabelPairs(model::WireWriter& out, const model::Labels& labels, std::string& scratch)
 {
     for (const auto& [name, value] : labels) {
         scratch.clear();
-        WireWriter label(scratch);
+        model::WireWriter label(scratch);
         label.writeString(1, name);
         label.writeString(2, value);
         out.writeBytes(1, scratch);
@@ -31,10 +31,10 @@ public:
     std::string encode(std::span<const OutgoingSample> samples)
     {
         std::string out;
-        WireWriter request(out);
+        model::WireWriter request(out);
         for (const auto& sample : samples) {
             m_seriesBuffer.clear();
-            WireWriter series(m_seriesBuffer);
+            model::WireWriter series(m_seriesBuffer);
             writeLabelPairs(series, sample.series, m_scratch);
             series.writeBytes(sample.isExemplar ? 3 : 2, encodeSample(sample));
             request.writeBytes(1, m_seriesBuffer);
@@ -46,7 +46,7 @@ private:
     const std::string& encodeSample(const OutgoingSample& sample)
     {
         m_sampleBuffer.clear();
-        WireWriter value(m_sampleBuffer);
+        model::WireWriter value(m_sampleBuffer);
         if (sample.isExemplar)
             writeLabelPairs(value, sample.exemplarLabels, m_scratch);
         value.writeDouble(sample.isExemplar ? 2 : 1, sample.v);
@@ -63,11 +63,11 @@ public:
     std::string encode(std::span<const OutgoingSample> samples)
     {
         std::string encodedSeries;
-        WireWriter request(encodedSeries);
+        model::WireWriter request(encodedSeries);
         for (const auto& sample : samples)
             request.writeBytes(5, encodeSeries(sample));
         std::string out;
-        WireWriter symbols(out);
+        model::WireWriter symbols(out);
         for (const auto text : m_symbols)
             symbols.writeBytes(4, text);
         return out + encodedSeries;
@@ -85,7 +85,7 @@ private:
     const std::string& encodeLabelRefs(const model::Labels& labels)
     {
         m_labelRefsBuffer.clear();
-        WireWriter references(m_labelRefsBuffer);
+        model::WireWriter references(m_labelRefsBuffer);
         for (const auto& [name, value] : labels) {
             references.writeVarint(internSymbol(name));
             references.writeVarint(internSymbol(value));
@@ -97,7 +97,7 @@ private:
     {
         m_seriesBuffer.clear();
         m_sampleBuffer.clear();
-        WireWriter series(m_seriesBuffer), value(m_sampleBuffer);
+        model::WireWriter series(m_seriesBuffer), value(m_sampleBuffer);
         series.writeString(1, encodeLabelRefs(sample.series));
         if (sample.isExemplar)
             value.writeString(1, encodeLabelRefs(sample.exemplarLabels));
@@ -132,10 +132,10 @@ std::string encodeSampleMessage(std::span<const OutgoingSample> samples, WritePr
 std::string encodeMetadataMessage(std::span<const OutgoingMetadata> metadata)
 {
     std::string out, entry;
-    WireWriter request(out);
+    model::WireWriter request(out);
     for (const auto& [family, details] : metadata) {
         entry.clear();
-        WireWriter fields(entry);
+        model::WireWriter fields(entry);
         const auto* const type = std::ranges::find(metricTypes, details.type);
         fields.writeUint64(1, type == metricTypes.end() ? 0 : static_cast<std::uint64_t>(type - metricTypes.begin()));
         fields.writeString(2, family);

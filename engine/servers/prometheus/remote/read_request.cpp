@@ -1,12 +1,15 @@
 #include "prometheus/remote/read_request.h"
 
-#include "prometheus/remote/wire_reader.h"
+#include "model/wire_reader.h"
+#include "model/wire_writer.h"
 
 #include <algorithm>
-#include <bit>
 #include <numeric>
 
 namespace halab::prometheus {
+
+using model::WireReader;
+using model::WireWriter;
 
 namespace {
 
@@ -80,34 +83,12 @@ bool readQuery(WireReader& outer, std::string_view bytes, std::vector<SentQuery>
     return true;
 }
 
-void appendNumber(std::string& out, std::uint64_t value)
-{
-    for (; value >= 0x80; value >>= 7)
-        out += static_cast<char>(value | 0x80);
-    out += static_cast<char>(value);
-}
-
-void appendBytes(std::string& out, int field, std::string_view bytes)
-{
-    appendNumber(out, static_cast<std::uint64_t>(field) << 3 | 2);
-    appendNumber(out, bytes.size());
-    out += bytes;
-}
-
-/// Zero values are not written, as in the original's code.
-void appendSample(std::string& out, const model::Sample& sample)
+std::string sampleMessage(const model::Sample& sample)
 {
     std::string message;
-    if (auto bits = std::bit_cast<std::uint64_t>(sample.v); sample.v != 0 || bits != 0) {
-        message += static_cast<char>(1 << 3 | 1);
-        for (int i = 0; i < 8; ++i, bits >>= 8)
-            message += static_cast<char>(bits & 0xff);
-    }
-    if (sample.t != 0) {
-        message += static_cast<char>(2 << 3);
-        appendNumber(message, static_cast<std::uint64_t>(sample.t));
-    }
-    appendBytes(out, 2, message);
+    WireWriter(message).writeDouble(1, sample.v);
+    WireWriter(message).writeUint64(2, static_cast<std::uint64_t>(sample.t));
+    return message;
 }
 
 std::string seriesMessage(const model::Labels& own, const model::Labels& external, const std::vector<model::Sample>& samples)
@@ -118,12 +99,12 @@ std::string seriesMessage(const model::Labels& own, const model::Labels& externa
     std::string message;
     for (const auto& [name, value] : merged.labels()) {
         std::string label;
-        appendBytes(label, 1, name);
-        appendBytes(label, 2, value);
-        appendBytes(message, 1, label);
+        WireWriter(label).writeBytes(1, name);
+        WireWriter(label).writeBytes(2, value);
+        WireWriter(message).writeBytes(1, label);
     }
     for (const model::Sample& sample : samples)
-        appendSample(message, sample);
+        WireWriter(message).writeBytes(2, sampleMessage(sample));
     return message;
 }
 
@@ -176,9 +157,9 @@ Result<std::string> writeReadResponse(
             count += samples.size();
             if (count > samplesMax)
                 return fail(ErrorKind::Limit, "exceeded sample limit (" + std::to_string(samplesMax) + ")");
-            appendBytes(result, 1, seriesMessage(selection.labels(i), externalLabels, samples));
+            WireWriter(result).writeBytes(1, seriesMessage(selection.labels(i), externalLabels, samples));
         }
-        appendBytes(response, 1, result);
+        WireWriter(response).writeBytes(1, result);
     }
     return response;
 }

@@ -1,8 +1,10 @@
 #include "prometheus/remote/write_request.h"
 
-#include "prometheus/remote/wire_reader.h"
+#include "model/wire_reader.h"
 
 namespace halab::prometheus {
+
+using model::WireReader;
 
 namespace {
 

@@ -4,6 +4,7 @@
 // io.prometheus.write.v2.Request of 2.0, whose texts stand in a table of their own.
 
 #include "base/result.h"
+#include "model/wire_reader.h"
 
 #include <cstdint>
 #include <string_view>
@@ -36,9 +37,8 @@ struct RemoteSeries {
     std::uint32_t histograms = 0; ///< native ones; their contents are checked and forgotten
 };
 
-class WireReader;
 /// A Sample, which is the same in both protocols.
-bool readRemoteSample(WireReader& outer, std::string_view bytes, RemoteSample& out);
+bool readRemoteSample(model::WireReader& outer, std::string_view bytes, RemoteSample& out);
 
 /// The texts are views into the body, which has to outlive this. Metadata is checked and forgotten, as 2.42 does.
 struct WriteRequest {

@@ -1,7 +1,9 @@
-#include "prometheus/remote/wire_reader.h"
+#include "model/wire_reader.h"
 #include "prometheus/remote/write_request.h"
 
 namespace halab::prometheus {
+
+using model::WireReader;
 
 namespace {
 

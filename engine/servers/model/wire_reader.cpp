@@ -1,9 +1,9 @@
-#include "prometheus/remote/wire_reader.h"
+#include "model/wire_reader.h"
 
 #include <bit>
 #include <cstring>
 
-namespace halab::prometheus {
+namespace halab::model {
 
 namespace {
 
@@ -70,27 +70,28 @@ bool WireReader::next()
     if (m_at == m_end)
         return false;
     m_fieldStart = m_at;
-    std::uint64_t tag = 0;
-    if (!readVarint(tag))
+    if (!readVarint(m_tag))
         return false;
-    m_field = static_cast<std::int32_t>(tag >> 3);
-    m_type = static_cast<unsigned>(tag & 7);
-    if (m_type == static_cast<unsigned>(WireType::EndGroup))
+    m_field = static_cast<std::int32_t>(m_tag >> 3);
+    if (hasType(WireType::EndGroup))
         return fail(std::string("proto: ") + m_message + ": wiretype end group for non-group");
     if (m_field <= 0)
-        return fail(std::string("proto: ") + m_message + ": illegal tag " + std::to_string(m_field) + " (wire type "
-            + std::to_string(tag) + ")");
+        return fail(std::string("proto: ") + m_message + ": illegal tag " + std::to_string(m_field) + " (wire type " +
+            std::to_string(m_tag) + ")");
     return true;
 }
 
 bool WireReader::expect(WireType type, const char* name)
 {
-    if (m_type == static_cast<unsigned>(type))
+    if (hasType(type))
         return true;
-    return fail("proto: wrong wireType = " + std::to_string(m_type) + " for field " + name);
+    return fail("proto: wrong wireType = " + std::to_string(m_tag & 7) + " for field " + name);
 }
 
-bool WireReader::bytes(const char* name, std::string_view& out) { return expect(WireType::Bytes, name) && readLength(out); }
+bool WireReader::bytes(const char* name, std::string_view& out)
+{
+    return expect(WireType::Bytes, name) && readLength(out);
+}
 
 bool WireReader::varint(const char* name, std::uint64_t& out)
 {
@@ -125,7 +126,7 @@ bool WireReader::varints(const char* name, std::vector<std::uint64_t>& out, std:
             out.push_back(value);
         return true;
     };
-    if (m_type != static_cast<unsigned>(WireType::Bytes))
+    if (!hasType(WireType::Bytes))
         return varint(name, value) && keep();
     std::string_view packed;
     if (!readLength(packed))
@@ -141,7 +142,7 @@ bool WireReader::varints(const char* name, std::vector<std::uint64_t>& out, std:
 bool WireReader::skipFixed64s(const char* name)
 {
     std::uint64_t value = 0;
-    if (m_type != static_cast<unsigned>(WireType::Bytes))
+    if (!hasType(WireType::Bytes))
         return fixed64(name, value);
     std::string_view packed;
     if (!readLength(packed))
@@ -153,42 +154,43 @@ bool WireReader::skipFixed64s(const char* name)
     return true;
 }
 
+bool WireReader::skipValue(WireType type)
+{
+    std::uint64_t number = 0;
+    std::string_view bytes;
+    switch (type) {
+    case WireType::Varint:
+        return readVarint(number);
+    case WireType::Fixed64:
+        return readFixed64(number);
+    case WireType::Bytes:
+        return readLength(bytes);
+    case WireType::Fixed32:
+        if (m_end - m_at < 4)
+            return fail(wireCut);
+        m_at += 4;
+        return true;
+    default:
+        return fail("proto: illegal wireType " + std::to_string(static_cast<unsigned>(type)));
+    }
+}
+
 bool WireReader::skip()
 {
     m_at = m_fieldStart;
     for (std::size_t depth = 0; m_at != m_end;) {
-        std::uint64_t tag = 0, number = 0;
-        std::string_view bytes;
+        std::uint64_t tag = 0;
         if (!readVarint(tag))
             return false;
-        switch (tag & 7) {
-        case 0:
-            if (!readVarint(number))
-                return false;
-            break;
-        case 1:
-            if (!readFixed64(number))
-                return false;
-            break;
-        case 2:
-            if (!readLength(bytes))
-                return false;
-            break;
-        case 3:
+        const auto type = wireTypeOf(tag);
+        if (type == WireType::StartGroup) {
             ++depth;
-            break;
-        case 4:
+        } else if (type == WireType::EndGroup) {
             if (depth == 0)
                 return fail("proto: unexpected end of group");
             --depth;
-            break;
-        case 5:
-            if (m_end - m_at < 4)
-                return fail(wireCut);
-            m_at += 4;
-            break;
-        default:
-            return fail("proto: illegal wireType " + std::to_string(tag & 7));
+        } else if (!skipValue(type)) {
+            return false;
         }
         if (depth == 0)
             return true;
@@ -196,4 +198,4 @@ bool WireReader::skip()
     return fail(wireCut);
 }
 
-} // namespace halab::prometheus
+} // namespace halab::model

@@ -8,7 +8,7 @@
 #include <string>
 #include <string_view>
 
-namespace halab::prometheus {
+namespace halab::model {
 
 /// Appends the fields of one protobuf message to `out`.
 class WireWriter {
@@ -59,4 +59,4 @@ private:
     std::string& m_out;
 };
 
-} // namespace halab::prometheus
+} // namespace halab::model
