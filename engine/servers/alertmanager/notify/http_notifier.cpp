@@ -2,6 +2,7 @@
 
 #include "alertmanager/notify/http_settings.h"
 #include "alertmanager/notify/request_event.h"
+#include "alertmanager/notify/truncate.h"
 #include "base/durations.h"
 #include "base/gotext.h"
 #include "host/aside.h"
@@ -118,12 +119,15 @@ Result<std::string> HttpNotifier::secret(std::string_view key, std::string_view 
     return text;
 }
 
-void HttpNotifier::warnTruncated(
-    const std::string& what, const char* keyName, const Attempt& attempt, std::size_t runes) const
+std::string HttpNotifier::truncateAndWarn(
+    std::string_view text, std::size_t runes, const char* what, const char* keyName, const Attempt& attempt) const
 {
-    m_host.trace().log("warn", "", "Truncated " + what,
-        {{"integration", m_config.type}, {keyName, attempt.context.groupKey},
-            {"max_runes", static_cast<std::int64_t>(runes)}});
+    auto truncated = truncateInRunes(text, runes);
+    if (truncated.isCut)
+        m_host.trace().log("warn", "", std::string("Truncated ") + what,
+            {{"integration", m_config.type}, {keyName, attempt.context.groupKey},
+                {"max_runes", static_cast<std::int64_t>(runes)}});
+    return std::move(truncated.text);
 }
 
 Notifier::Answer HttpNotifier::refuse(std::string message, bool retry)

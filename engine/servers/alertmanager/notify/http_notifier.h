@@ -75,8 +75,9 @@ protected:
     Result<std::string> secret(std::string_view key, std::string_view fileKey);
     /// Keeps `text` out of the trace.
     void hide(const std::string& text);
-    /// Warns that a text was cut, as the original does.
-    void warnTruncated(const std::string& what, const char* keyName, const Attempt& attempt, std::size_t runes) const;
+    /// Returns at most `runes` code points of `text`. If it was cut, warns about `what` as the original does.
+    std::string truncateAndWarn(
+        std::string_view text, std::size_t runes, const char* what, const char* keyName, const Attempt& attempt) const;
 
     const Settings& settings() const { return m_config.settings; }
     const IntegrationConfig& config() const { return m_config; }

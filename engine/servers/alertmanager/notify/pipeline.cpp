@@ -1,6 +1,5 @@
 #include "alertmanager/notify/pipeline.h"
 
-#include "alertmanager/notify/integration.h"
 #include "alertmanager/notify/pipeline_run.h"
 #include "alertmanager/notify/route_labels.h"
 #include "alertmanager/notify/stages/dedup_stage.h"
@@ -23,20 +22,18 @@ Pipeline::Pipeline(PipelineParts parts)
         m_stages.push_back(std::move(stage));
     };
     // 1. For the whole group.
-    add(m_common, std::make_unique<FreezeStage>(m_parts.host));
+    add(m_common, std::make_unique<FreezeStage>(m_parts));
     if (m_parts.peer)
-        add(m_common, std::make_unique<GossipSettleStage>(*m_parts.peer));
-    add(m_common, std::make_unique<InhibitStage>(m_parts.host, m_parts.inhibitor, m_parts.metrics, m_parts.traits));
-    add(m_common, std::make_unique<TimeActiveStage>(m_parts.host, m_parts.config, m_parts.metrics, m_parts.traits));
-    add(m_common, std::make_unique<TimeMuteStage>(m_parts.host, m_parts.config, m_parts.metrics, m_parts.traits));
-    add(m_common, std::make_unique<SilenceStage>(
-            m_parts.host, m_parts.silencer, m_parts.marker, m_parts.metrics, m_parts.traits));
+        add(m_common, std::make_unique<GossipSettleStage>(m_parts));
+    add(m_common, std::make_unique<InhibitStage>(m_parts));
+    add(m_common, std::make_unique<TimeActiveStage>(m_parts));
+    add(m_common, std::make_unique<TimeMuteStage>(m_parts));
+    add(m_common, std::make_unique<SilenceStage>(m_parts));
     // 2. For each integration.
-    add(m_perIntegration, std::make_unique<WaitStage>(m_parts.host, m_parts.peer));
-    add(m_perIntegration, std::make_unique<DedupStage>(m_parts.host, m_parts.log, m_parts.traits));
-    add(m_perIntegration, std::make_unique<RetryStage>(
-            m_parts.host, m_parts.metrics, m_parts.externalUrl, m_parts.traits));
-    add(m_perIntegration, std::make_unique<SetNotifiesStage>(m_parts.log));
+    add(m_perIntegration, std::make_unique<WaitStage>(m_parts));
+    add(m_perIntegration, std::make_unique<DedupStage>(m_parts));
+    add(m_perIntegration, std::make_unique<RetryStage>(m_parts));
+    add(m_perIntegration, std::make_unique<SetNotifiesStage>(m_parts));
 
     if (!m_parts.templates)
         m_parts.templates = Templates::defaults({m_parts.traits, {}});
@@ -45,8 +42,7 @@ Pipeline::Pipeline(PipelineParts parts)
     for (const auto& receiver : m_parts.config.receivers)
         for (const auto& config : receiver.integrations) {
             m_parts.metrics.declareReceiver({config.type, receiver.name});
-            m_integrations[receiver.name].push_back(
-                std::make_unique<Integration>(config, m_parts.notifierOf(notifiers, config)));
+            m_integrations[receiver.name].push_back({&config, m_parts.notifierOf(notifiers, config)});
         }
 }
 

@@ -62,7 +62,6 @@ struct PipelineParts {
     std::function<std::unique_ptr<Notifier>(const NotifierParts&, const IntegrationConfig&)> notifierOf = makeNotifier;
 };
 
-class Integration;
 class PipelineRun;
 class Stage;
 
@@ -89,11 +88,17 @@ public:
 private:
     friend class PipelineRun;
 
+    /// An integration of a receiver with what sends for it.
+    struct Integration {
+        const IntegrationConfig* config;
+        std::unique_ptr<Notifier> notifier;
+    };
+
     PipelineParts m_parts;
     std::unique_ptr<http::Client> m_client;
     std::vector<std::unique_ptr<Stage>> m_stages;
     std::vector<Stage*> m_common, m_perIntegration; ///< before and after the fan-out, in order
-    std::map<std::string, std::vector<std::unique_ptr<Integration>>> m_integrations; ///< by receiver
+    std::map<std::string, std::vector<Integration>> m_integrations; ///< by receiver
 };
 
 } // namespace halab::alertmanager

@@ -1,6 +1,5 @@
 #include "alertmanager/notify/pipeline_run.h"
 
-#include "alertmanager/notify/integration.h"
 #include "base/gotext.h"
 #include "base/rfc3339.h"
 #include "base/text.h"
@@ -24,7 +23,7 @@ PipelineRun::PipelineRun(Pipeline& pipeline, FlushContext context, Alerts alerts
     if (receiver == pipeline.m_integrations.end())
         return;
     for (const auto& integration : receiver->second)
-        m_branches.push_back(std::make_unique<Branch>(m_context, *integration, pipeline.m_perIntegration));
+        m_branches.push_back(std::make_unique<Branch>(m_context, integration, pipeline.m_perIntegration));
 }
 
 PipelineRun::~PipelineRun() = default;
@@ -94,7 +93,7 @@ void PipelineRun::end(Branch& branch, StageOutcome outcome)
     branch.decision = std::move(outcome.end);
     if (!outcome.status)
         branch.error = outcome.status.error();
-    record(*branch.decision, branch.notification, branch.integration.config().label());
+    record(*branch.decision, branch.notification, branch.notification.integration->label());
 }
 
 void PipelineRun::record(Decision& decision, const Notification& notification, std::string integration)

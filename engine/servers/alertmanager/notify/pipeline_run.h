@@ -1,6 +1,5 @@
 #pragma once
 
-#include "alertmanager/notify/integration.h"
 #include "alertmanager/notify/pipeline.h"
 #include "alertmanager/notify/stages/stage_chain.h"
 #include "host/clock.h"
@@ -33,14 +32,12 @@ private:
 
     /// An integration's own way through the later stages.
     struct Branch {
-        Branch(const FlushContext& context, Integration& integration, const std::vector<Stage*>& stages)
-            : integration(integration)
-            , notification(context, integration.config(), integration.notifier())
+        Branch(const FlushContext& context, const Pipeline::Integration& integration, const std::vector<Stage*>& stages)
+            : notification(context, *integration.config, *integration.notifier)
             , chain(stages)
         {
         }
 
-        Integration& integration;
         Notification notification;
         StageChain chain;
         std::optional<Decision> decision;

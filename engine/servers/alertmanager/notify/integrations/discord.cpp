@@ -46,10 +46,7 @@ private:
         auto text = attempt.rendering.text(settings().text(key));
         if (!traits().truncatesDiscordTexts)
             return text;
-        auto cut = truncateInRunes(text, runes);
-        if (cut.isCut)
-            warnTruncated(std::string(key) == "title" ? "title" : "message", "key", attempt, runes);
-        return std::move(cut.text);
+        return truncateAndWarn(text, runes, std::string(key) == "title" ? "title" : "message", "key", attempt);
     }
 
     Answer judge(Attempt& attempt, const http::Response& response) override

@@ -7,7 +7,6 @@
 #include "alertmanager/notify/integrations/json_fields.h"
 #include "alertmanager/notify/integrations/json_response.h"
 #include "alertmanager/notify/templated_value.h"
-#include "alertmanager/notify/truncate.h"
 #include "base/gotext.h"
 #include "base/hash.h"
 
@@ -230,7 +229,7 @@ private:
         if (rendering.error())
             return fail(rendering.error()->kind, "fields template: " + rendering.error()->message);
         if (!isUpdateDisabled(attempt, "summary"))
-            fields["summary"] = json::Value(truncateAndWarn(attempt, *summary, "summary", 255));
+            fields["summary"] = json::Value(truncateAndWarn(*summary, 255, "summary", "group_key", attempt));
         fields["project"] = objectWith("key", *project);
         fields["issuetype"] = type->empty() ? json::Value(json::Value::Object{}) : objectWith("name", *type);
         HALAB_TRY(addDescription(attempt, fields));
@@ -249,21 +248,12 @@ private:
         return encoded(std::move(json));
     }
 
-    std::string truncateAndWarn(
-        const Attempt& attempt, const std::string& text, const char* fieldName, std::size_t runesMax) const
-    {
-        auto truncated = truncateInRunes(text, runesMax);
-        if (truncated.isCut)
-            warnTruncated(fieldName, "group_key", attempt, runesMax);
-        return std::move(truncated.text);
-    }
-
     /// Adds the description to `fields`: a JSON document for API v3, plain text for the other versions.
     Status addDescription(Attempt& attempt, IssueFields& fields) const
     {
         const auto rendered = renderField(attempt.rendering, templateSource("description"), "description");
         HALAB_TRY(rendered);
-        const auto text = truncateAndWarn(attempt, *rendered, "description", 32'767);
+        const auto text = truncateAndWarn(*rendered, 32'767, "description", "group_key", attempt);
         auto path = parseUrl(settings().text("api_url")) ? parseUrl(settings().text("api_url"))->path : std::string{};
         path.erase(path.find_last_not_of('/') + 1);
         const bool isDocument = path.ends_with("/3");

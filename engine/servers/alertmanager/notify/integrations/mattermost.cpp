@@ -3,7 +3,6 @@
 #include "alertmanager/notify/http_notifier.h"
 #include "alertmanager/notify/integrations/integrations.h"
 #include "alertmanager/notify/integrations/json_fields.h"
-#include "alertmanager/notify/truncate.h"
 #include "base/gotext.h"
 #include "base/letters.h"
 
@@ -18,6 +17,7 @@ public:
 private:
     std::optional<Answer> begin(Attempt& attempt) override
     {
+        constexpr std::size_t textRunesMax = 16'383;
         auto rawUrl = secret("webhook_url", "webhook_url_file");
         if (!rawUrl)
             return refuse(rawUrl.error().message);
@@ -31,7 +31,7 @@ private:
         json::Writer json;
         json.beginObject();
         if (!attachments.empty())
-            fieldUnlessEmpty(json, "text", messageText(attempt));
+            fieldUnlessEmpty(json, "text", truncateAndWarn(text("text"), textRunesMax, "text", "key", attempt));
         fieldUnlessEmpty(json, "channel", channel);
         for (const auto* key : {"username", "icon_url", "icon_emoji"})
             fieldUnlessEmpty(json, key, text(key));
@@ -54,15 +54,6 @@ private:
         attempt.progress = std::move(channel);
         attempt.toSend.push_back({.url = std::move(url), .body = encoded(std::move(json))});
         return std::nullopt;
-    }
-
-    std::string messageText(Attempt& attempt) const
-    {
-        constexpr std::size_t textRunesMax = 16'383;
-        auto text = truncateInRunes(attempt.rendering.text(settings().text("text")), textRunesMax);
-        if (text.isCut)
-            warnTruncated("text", "key", attempt, textRunesMax);
-        return std::move(text.text);
     }
 
     static void writeAttachment(Rendering& rendering, json::Writer& json, const Settings& attachment)

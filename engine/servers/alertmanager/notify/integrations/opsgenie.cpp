@@ -5,8 +5,8 @@
 #include "alertmanager/notify/integrations/integrations.h"
 #include "alertmanager/notify/integrations/json_fields.h"
 #include "alertmanager/notify/message_data.h"
-#include "alertmanager/notify/truncate.h"
 #include "base/hash.h"
+#include "base/text.h"
 
 namespace halab::alertmanager {
 
@@ -17,14 +17,8 @@ constexpr std::size_t opsgenieMessageMax = 130;
 /// The pieces between commas that are not empty; blanks are taken off the ends of the whole only.
 std::vector<std::string> commaPieces(const std::string& text)
 {
-    std::vector<std::string> pieces;
-    const auto all = trimSpace(text);
-    for (std::size_t from = 0; from <= all.size();) {
-        const auto comma = std::min(all.find(',', from), all.size());
-        if (comma > from)
-            pieces.push_back(all.substr(from, comma - from));
-        from = comma + 1;
-    }
+    auto pieces = splitAt(trimSpace(text), ',');
+    std::erase(pieces, "");
     return pieces;
 }
 
@@ -37,9 +31,7 @@ private:
     {
         auto& rendering = attempt.rendering;
         // The original renders all details before it asks what it is to do.
-        std::map<std::string, std::string> details;
-        for (const auto& [name, value] : commonLabels(attempt.alerts))
-            details[name] = value;
+        auto details = commonLabels(attempt.alerts);
         for (const auto& [name, source] : stringMap(settings(), "details"))
             details[name] = rendering.text(source);
         const auto alias = sha256Hex(attempt.context.groupKey);
@@ -83,13 +75,11 @@ private:
     {
         auto& rendering = attempt.rendering;
         const auto text = [&](const char* key) { return rendering.text(settings().text(key)); };
-        const auto message = truncateInRunes(text("message"), opsgenieMessageMax);
-        if (message.isCut)
-            warnTruncated("message", "alert", attempt, opsgenieMessageMax);
+        const auto message = truncateAndWarn(text("message"), opsgenieMessageMax, "message", "alert", attempt);
         json::Writer json;
         json.beginObject();
         json.field("alias", std::string_view(alias));
-        json.field("message", std::string_view(message.text));
+        json.field("message", std::string_view(message));
         fieldUnlessEmpty(json, "description", text("description"));
         json.key("details");
         json.objectOf(details);
@@ -102,7 +92,7 @@ private:
         json.endObject();
         std::vector<HttpMessage> messages{request("v2/alerts", encoded(std::move(json)), false)};
         if (settings().boolean("update_alerts")) {
-            messages.push_back(update(alias, "message", message.text));
+            messages.push_back(update(alias, "message", message));
             messages.push_back(update(alias, "description", text("description")));
         }
         return messages;

@@ -6,7 +6,6 @@
 #include "alertmanager/notify/integrations/integrations.h"
 #include "alertmanager/notify/integrations/json_fields.h"
 #include "alertmanager/notify/templated_value.h"
-#include "alertmanager/notify/truncate.h"
 #include "base/gotext.h"
 #include "base/hash.h"
 
@@ -100,10 +99,8 @@ private:
 
     std::string description(Attempt& attempt, const char* what) const
     {
-        auto cut = truncateInRunes(attempt.rendering.text(settings().text("description")), pagerdutySummaryMax);
-        if (cut.isCut)
-            warnTruncated(what, "key", attempt, pagerdutySummaryMax);
-        return std::move(cut.text);
+        const auto text = attempt.rendering.text(settings().text("description"));
+        return truncateAndWarn(text, pagerdutySummaryMax, what, "key", attempt);
     }
 
     std::string firstEvent(Attempt& attempt, const std::string& key, const json::Value& details) const

@@ -2,7 +2,6 @@
 
 #include "alertmanager/notify/http_notifier.h"
 #include "alertmanager/notify/integrations/integrations.h"
-#include "alertmanager/notify/truncate.h"
 #include "base/durations.h"
 
 #include <map>
@@ -35,14 +34,14 @@ private:
                 return refuse("read " + file + ": " + read.error().message);
             form[field] = rendering.text(*read);
         }
-        form["title"] = cut(text("title"), "title", pushoverTitleMax, attempt);
+        form["title"] = truncateAndWarn(text("title"), pushoverTitleMax, "title", "incident", attempt);
         const bool isHtml = settings().boolean("html");
         if (isHtml)
             form["html"] = "1";
         auto message = isHtml ? rendering.html(settings().text("message")) : text("message");
-        message = trimSpace(cut(message, "message", pushoverMessageMax, attempt));
+        message = trimSpace(truncateAndWarn(message, pushoverMessageMax, "message", "incident", attempt));
         form["message"] = message.empty() ? "(no details)" : message; // an empty one would be refused
-        form["url"] = cut(text("url"), "URL", pushoverUrlMax, attempt);
+        form["url"] = truncateAndWarn(text("url"), pushoverUrlMax, "URL", "incident", attempt);
         form["url_title"] = text("url_title");
         form["priority"] = text("priority");
         form["retry"] = secondsText("retry");
@@ -61,14 +60,6 @@ private:
             query += (query.empty() ? "" : "&") + queryEscape(name) + "=" + queryEscape(value);
         attempt.toSend.push_back({.url = std::string(pushoverService) + "?" + query, .body = {}, .contentType = "text/plain"});
         return std::nullopt;
-    }
-
-    std::string cut(const std::string& text, const char* what, std::size_t runes, const Attempt& attempt) const
-    {
-        auto shorter = truncateInRunes(text, runes);
-        if (shorter.isCut)
-            warnTruncated(what, "incident", attempt, runes);
-        return std::move(shorter.text);
     }
 
     /// Settings in Go's notation ("1m0s") as whole seconds.

@@ -5,7 +5,6 @@
 #include "alertmanager/notify/integrations/integrations.h"
 #include "alertmanager/notify/integrations/json_fields.h"
 #include "alertmanager/notify/integrations/json_response.h"
-#include "alertmanager/notify/truncate.h"
 #include "base/gotext.h"
 
 namespace halab::alertmanager {
@@ -62,11 +61,9 @@ private:
         constexpr std::size_t titleRunesMax = 1024;
         auto& rendering = attempt.rendering;
         const auto text = [&](const char* key) { return rendering.text(settings().text(key)); };
-        const auto title = truncateInRunes(text("title"), titleRunesMax);
-        if (title.isCut)
-            warnTruncated("title", "key", attempt, titleRunesMax);
+        const auto title = truncateAndWarn(text("title"), titleRunesMax, "title", "key", attempt);
         json.beginObject();
-        fieldUnlessEmpty(json, "title", title.text);
+        fieldUnlessEmpty(json, "title", title);
         for (const auto* key : {"title_link", "text", "image_url", "thumb_url", "color"})
             fieldUnlessEmpty(json, key, text(key));
         writeFields(rendering, json);

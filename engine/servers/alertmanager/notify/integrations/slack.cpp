@@ -4,7 +4,6 @@
 #include "alertmanager/notify/integrations/integrations.h"
 #include "alertmanager/notify/integrations/json_response.h"
 #include "alertmanager/notify/integrations/json_fields.h"
-#include "alertmanager/notify/truncate.h"
 #include "base/gotext.h"
 
 namespace halab::alertmanager {
@@ -86,10 +85,8 @@ private:
         constexpr std::size_t titleRunesMax = 1024;
         auto& rendering = attempt.rendering;
         const auto text = [&](const char* key) { return rendering.text(settings().text(key)); };
-        const auto title = truncateInRunes(text("title"), titleRunesMax);
-        if (title.isCut)
-            warnTruncated("title", "key", attempt, titleRunesMax);
-        fieldUnlessEmpty(json, "title", title.text);
+        const auto title = truncateAndWarn(text("title"), titleRunesMax, "title", "key", attempt);
+        fieldUnlessEmpty(json, "title", title);
         fieldUnlessEmpty(json, "title_link", text("title_link"));
         fieldUnlessEmpty(json, "pretext", text("pretext"));
         json.field("text", std::string_view(text("text")));

@@ -78,13 +78,10 @@ private:
     {
         const auto source = settings().text("message");
         const auto whole = isHtml ? attempt.rendering.html(source) : attempt.rendering.text(source);
-        auto text = truncateInRunes(whole, telegramMessageMax);
-        if (text.isCut && isHtml && traits().replacesLongTelegramHtml)
+        if (isHtml && traits().replacesLongTelegramHtml && truncateInRunes(whole, telegramMessageMax).isCut)
             return "Alertmanager notification could not be sent: message length exceeds Telegram limits.\n"
                    "\t\t\tPlease check the template used for producing the message content.";
-        if (text.isCut)
-            warnTruncated("message", "alert", attempt, telegramMessageMax);
-        return std::move(text.text);
+        return truncateAndWarn(whole, telegramMessageMax, "message", "alert", attempt);
     }
 
     Answer judge(Attempt&, const http::Response& response) override

@@ -3,7 +3,6 @@
 #include "alertmanager/notify/http_notifier.h"
 #include "alertmanager/notify/integrations/integrations.h"
 #include "alertmanager/notify/integrations/json_fields.h"
-#include "alertmanager/notify/truncate.h"
 #include "base/hash.h"
 
 namespace halab::alertmanager {
@@ -42,16 +41,14 @@ private:
         auto& rendering = attempt.rendering;
         const auto text = [&](const char* name) { return rendering.text(settings().text(name)); };
         auto type = text("message_type");
-        auto state = truncateInRunes(text("state_message"), victoropsStateMax);
-        if (state.isCut)
-            warnTruncated("state_message", "incident", attempt, victoropsStateMax);
+        auto state = truncateAndWarn(text("state_message"), victoropsStateMax, "state_message", "incident", attempt);
         if (!rendering.isFiring())
             type = "RECOVERY";
         else if (type != "INFO" && type != "WARNING" && type != "CRITICAL")
             type = "CRITICAL";
         std::map<std::string, std::string> event{{"message_type", type},
             {"entity_id", sha256Hex(attempt.context.groupKey)}, {"entity_display_name", text("entity_display_name")},
-            {"state_message", state.text}, {"monitoring_tool", text("monitoring_tool")}};
+            {"state_message", state}, {"monitoring_tool", text("monitoring_tool")}};
         for (const auto& [name, source] : stringMap(settings(), "custom_fields"))
             event[name] = rendering.text(source);
         return event;

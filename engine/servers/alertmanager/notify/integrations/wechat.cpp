@@ -80,10 +80,7 @@ private:
     {
         if (trimSpace(response.body).empty())
             return refuse("EOF");
-        const auto value = api::firstJsonValue(response.body);
-        if (!value)
-            return refuse(value.error().message);
-        const auto json = json::parse(*value);
+        const auto json = parseJsonResponse(response.body);
         if (!json)
             return refuse(json.error().message);
         m_token = (*json)["access_token"].text();

@@ -9,6 +9,7 @@
 #include "alertmanager/notify/smtp/client.h"
 #include "alertmanager/notify/tls_error_text.h"
 #include "base/gotext.h"
+#include "base/text.h"
 #include "host/dialer.h"
 #include "host/endpoint_directory.h"
 
@@ -252,10 +253,7 @@ Result<std::unique_ptr<smtp::Auth>> Delivery::chooseAuth(const std::string& mech
     std::string complaints;
     const auto* between = m_parts.templates.traits().joinsErrorsByLine ? "\n" : "; ";
     const auto complain = [&](const std::string& text) { complaints += (complaints.empty() ? "" : between) + text; };
-    for (std::size_t begin = 0; begin <= mechanisms.size();) {
-        const auto end = std::min(mechanisms.find(' ', begin), mechanisms.size());
-        const auto mechanism = mechanisms.substr(begin, end - begin);
-        begin = end + 1;
+    for (const auto& mechanism : splitAt(mechanisms, ' ')) {
         if (mechanism == "CRAM-MD5") {
             const auto secret =
                 inlineOrFile(m_parts.host.disk(), m_settings, "auth_secret", "auth_secret_file");

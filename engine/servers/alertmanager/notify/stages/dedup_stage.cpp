@@ -54,7 +54,7 @@ LogReceiver logReceiver(const Notification& notification)
 
 std::unique_ptr<StageRun> DedupStage::start(Notification& notification, Alerts alerts, Next next)
 {
-    const auto now = m_host.clock().now();
+    const auto now = m_parts.host.clock().now();
     for (const auto& alert : alerts)
         (alert->isResolvedAt(now) ? notification.resolved : notification.firing).push_back(alert->labels.hash());
     const auto setOf = [](std::vector<std::uint64_t> hashes) {
@@ -63,12 +63,12 @@ std::unique_ptr<StageRun> DedupStage::start(Notification& notification, Alerts a
     };
     const auto firing = setOf(notification.firing), resolved = setOf(notification.resolved);
 
-    const auto entry = m_log.query(notification.flush.groupKey, logReceiver(notification));
+    const auto entry = m_parts.log.query(notification.flush.groupKey, logReceiver(notification));
     std::optional<KnownState> known;
     if (entry)
         known = KnownState{entry->firing, entry->resolved, entry->timestamp};
     const auto verdict = needsUpdate(known, firing, resolved, notification.integration->sendResolved,
-        notification.flush.repeatInterval, m_traits.measuresRepeatAtTick ? notification.flush.now : now);
+        notification.flush.repeatInterval, m_parts.traits.measuresRepeatAtTick ? notification.flush.now : now);
     if (verdict.notify) {
         notification.reason = verdict.reason;
         notification.isEntryAhead = entry && entry->timestamp > now + clockOffsetTolerance;
@@ -96,7 +96,7 @@ std::unique_ptr<StageRun> DedupStage::start(Notification& notification, Alerts a
 
 StageOutcome DedupStage::covered(const Notification& notification, const LogEntry& entry, const Alerts& alerts) const
 {
-    const auto age = m_host.clock().now() - entry.timestamp;
+    const auto age = m_parts.host.clock().now() - entry.timestamp;
     const auto left = notification.flush.repeatInterval - age;
     const bool isOwn = entry.origin.empty();
     const auto who = !isOwn ? entry.origin : entry.isLoaded ? I18n::tr("An Alertmanager") : I18n::tr("This node");

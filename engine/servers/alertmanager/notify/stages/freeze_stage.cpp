@@ -10,14 +10,14 @@ namespace halab::alertmanager {
 std::unique_ptr<StageRun> FreezeStage::start(Notification&, Alerts alerts, Next next)
 {
     const auto frozen = std::make_shared<Alerts>();
-    const auto freeze = [frozen, now = m_host.clock().now()](const AlertPtr& alert) {
+    const auto freeze = [frozen, now = m_parts.host.clock().now()](const AlertPtr& alert) {
         auto copy = std::make_shared<Alert>(*alert);
         if (!copy->isResolvedAt(now))
             copy->endsAt = {};
         frozen->push_back(std::move(copy));
     };
     return BatchedAlertRun::start(
-        m_host, std::move(alerts), freeze, [frozen](const Alerts&) { return goOn(std::move(*frozen)); },
+        m_parts.host, std::move(alerts), freeze, [frozen](const Alerts&) { return goOn(std::move(*frozen)); },
         std::move(next));
 }
 

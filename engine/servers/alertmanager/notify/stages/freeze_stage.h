@@ -1,7 +1,6 @@
 #pragma once
 
 #include "alertmanager/notify/stages/stage.h"
-#include "host/host.h"
 
 namespace halab::alertmanager {
 
@@ -9,14 +8,8 @@ namespace halab::alertmanager {
 /// keeps them from resolving later in the pipeline (Alertmanager 0.25, aggrGroup.flush).
 class FreezeStage : public Stage {
 public:
-    explicit FreezeStage(Host& host)
-        : m_host(host)
-    {
-    }
+    using Stage::Stage;
     std::unique_ptr<StageRun> start(Notification& notification, Alerts alerts, Next next) override;
-
-private:
-    Host& m_host;
 };
 
 } // namespace halab::alertmanager

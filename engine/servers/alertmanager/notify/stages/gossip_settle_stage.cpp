@@ -39,11 +39,11 @@ private:
 
 std::unique_ptr<StageRun> GossipSettleStage::start(Notification&, Alerts alerts, Next next)
 {
-    if (m_peer.isSettled()) {
+    if (m_parts.peer->isSettled()) {
         next(goOn(std::move(alerts)));
         return nullptr;
     }
-    return std::make_unique<SettleRun>(m_peer, std::move(alerts), std::move(next));
+    return std::make_unique<SettleRun>(*m_parts.peer, std::move(alerts), std::move(next));
 }
 
 } // namespace halab::alertmanager

@@ -1,6 +1,5 @@
 #pragma once
 
-#include "alertmanager/gossip/peer.h"
 #include "alertmanager/notify/stages/stage.h"
 
 namespace halab::alertmanager {
@@ -8,14 +7,8 @@ namespace halab::alertmanager {
 /// Waits until the cluster has settled: before that, the notification log may lack what peers know.
 class GossipSettleStage : public Stage {
 public:
-    explicit GossipSettleStage(Peer& peer)
-        : m_peer(peer)
-    {
-    }
+    using Stage::Stage;
     std::unique_ptr<StageRun> start(Notification& notification, Alerts alerts, Next next) override;
-
-private:
-    Peer& m_peer;
 };
 
 } // namespace halab::alertmanager

@@ -101,7 +101,7 @@ std::unique_ptr<StageRun> InhibitStage::start(Notification& notification, Alerts
     };
     const auto found = std::make_shared<Found>();
     const auto look = [this, found](const AlertPtr& alert) {
-        const auto inhibition = m_inhibitor.inhibition(alert->labels, alert->fingerprint());
+        const auto inhibition = m_parts.inhibitor.inhibition(alert->labels, alert->fingerprint());
         if (inhibition)
             found->inhibitors.add(inhibition);
         else
@@ -111,8 +111,9 @@ std::unique_ptr<StageRun> InhibitStage::start(Notification& notification, Alerts
     };
     const auto finish = [this, found, &notification](const Alerts& all) {
         auto& [open, inhibitors, overlooked] = *found;
-        m_metrics.suppressed("inhibition", all.size() - open.size());
-        alertlog::logMutedAlerts(m_host.trace(), m_traits, all, open, "inhibition", m_host.clock().now());
+        m_parts.metrics.suppressed("inhibition", all.size() - open.size());
+        alertlog::logMutedAlerts(
+            m_parts.host.trace(), m_parts.traits, all, open, "inhibition", m_parts.host.clock().now());
         if (overlooked)
             notification.advice =
                 formatText(I18n::tr("It is not inhibited, although %1 is firing. Of all alerts that can inhibit it, the "
@@ -133,7 +134,7 @@ std::unique_ptr<StageRun> InhibitStage::start(Notification& notification, Alerts
             notification.notes.push_back(countText(all.size() - open.size()) + " " + inhibitors.sentence());
         return goOn(std::move(open));
     };
-    return BatchedAlertRun::start(m_host, std::move(alerts), look, finish, std::move(next));
+    return BatchedAlertRun::start(m_parts.host, std::move(alerts), look, finish, std::move(next));
 }
 
 std::unique_ptr<StageRun> SilenceStage::start(Notification& notification, Alerts alerts, Next next)
@@ -144,16 +145,17 @@ std::unique_ptr<StageRun> SilenceStage::start(Notification& notification, Alerts
     };
     const auto found = std::make_shared<Found>();
     const auto look = [this, found](const AlertPtr& alert) {
-        auto silencedBy = m_silencer(alert->labels);
+        auto silencedBy = m_parts.silencer(alert->labels);
         if (silencedBy.empty())
             found->open.push_back(alert);
         found->ids.insert(silencedBy.begin(), silencedBy.end());
-        m_marker.setSilenced(alert->fingerprint(), std::move(silencedBy));
+        m_parts.marker.setSilenced(alert->fingerprint(), std::move(silencedBy));
     };
     const auto finish = [this, found, &notification](const Alerts& all) {
         auto& [open, ids] = *found;
-        m_metrics.suppressed("silence", all.size() - open.size());
-        alertlog::logMutedAlerts(m_host.trace(), m_traits, all, open, "silence", m_host.clock().now());
+        m_parts.metrics.suppressed("silence", all.size() - open.size());
+        alertlog::logMutedAlerts(
+            m_parts.host.trace(), m_parts.traits, all, open, "silence", m_parts.host.clock().now());
         if (open.empty()) {
             auto outcome = endSkipped(reason::silenced,
                 mute_stage::allText(all.size(),
@@ -170,7 +172,7 @@ std::unique_ptr<StageRun> SilenceStage::start(Notification& notification, Alerts
                 formatText(I18n::tr("%1 silenced by %2"), {countText(all.size() - open.size()), joined(ids)}));
         return goOn(std::move(open));
     };
-    return BatchedAlertRun::start(m_host, std::move(alerts), look, finish, std::move(next));
+    return BatchedAlertRun::start(m_parts.host, std::move(alerts), look, finish, std::move(next));
 }
 
 std::optional<Time> IntervalChanges::after(const Config& config, const std::vector<std::string>& names, Time now)
@@ -192,14 +194,14 @@ std::unique_ptr<StageRun> TimeActiveStage::start(Notification& notification, Ale
         return nullptr;
     }
     const auto now = notification.flush.now;
-    const auto holding = mute_stage::intervalAt(m_config, names, now);
+    const auto holding = mute_stage::intervalAt(m_parts.config, names, now);
     if (!holding) {
         next(endFailed(reason::outsideActiveTime, I18n::tr("The route uses a time interval that does not exist."),
             holding.error(), alerts));
     } else if (holding->empty()) {
-        m_metrics.suppressed("active_time_interval", alerts.size());
-        alertlog::logMutedRoute(m_host.trace(), m_traits, "not within active", alerts.size());
-        const auto change = m_changes.after(m_config, names, now);
+        m_parts.metrics.suppressed("active_time_interval", alerts.size());
+        alertlog::logMutedRoute(m_parts.host.trace(), m_parts.traits, "not within active", alerts.size());
+        const auto change = m_changes.after(m_parts.config, names, now);
         const auto all = joined(std::set<std::string>(names.begin(), names.end()));
         auto outcome = endSkipped(reason::outsideActiveTime,
             formatText(change
@@ -221,14 +223,14 @@ std::unique_ptr<StageRun> TimeMuteStage::start(Notification& notification, Alert
 {
     const auto& names = notification.flush.muteTimeIntervals;
     const auto now = notification.flush.now;
-    const auto holding = mute_stage::intervalAt(m_config, names, now);
+    const auto holding = mute_stage::intervalAt(m_parts.config, names, now);
     if (!holding) {
         next(endFailed(reason::timeMuted, I18n::tr("The route uses a time interval that does not exist."),
             holding.error(), alerts));
     } else if (!holding->empty()) {
-        m_metrics.suppressed("mute_time_interval", alerts.size());
-        alertlog::logMutedRoute(m_host.trace(), m_traits, "within mute", alerts.size());
-        const auto change = m_changes.after(m_config, names, now);
+        m_parts.metrics.suppressed("mute_time_interval", alerts.size());
+        alertlog::logMutedRoute(m_parts.host.trace(), m_parts.traits, "within mute", alerts.size());
+        const auto change = m_changes.after(m_parts.config, names, now);
         auto outcome = endSkipped(reason::timeMuted,
             formatText(change ? I18n::tr("The time interval %1 mutes the route until %2.")
                           : I18n::tr("The time interval %1 mutes the route."),

@@ -3,9 +3,7 @@
 // The stages that take alerts out: inhibition, time intervals, silences. An end at one of them
 // is a success: what is muted counts as dealt with, and no log entry is written.
 
-#include "alertmanager/inhibit/inhibitor.h"
 #include "alertmanager/notify/stages/stage.h"
-#include "alertmanager/provider/marker.h"
 
 #include <map>
 #include <optional>
@@ -21,40 +19,14 @@ std::vector<std::string> intervalsThatMute(const Config& config, const std::vect
 
 class InhibitStage : public Stage {
 public:
-    InhibitStage(Host& host, Inhibitor& inhibitor, NotifyMetrics& metrics, const Traits& traits)
-        : m_host(host)
-        , m_inhibitor(inhibitor)
-        , m_metrics(metrics)
-        , m_traits(traits)
-    {
-    }
+    using Stage::Stage;
     std::unique_ptr<StageRun> start(Notification& notification, Alerts alerts, Next next) override;
-
-private:
-    Host& m_host;
-    Inhibitor& m_inhibitor;
-    NotifyMetrics& m_metrics;
-    const Traits& m_traits;
 };
 
 class SilenceStage : public Stage {
 public:
-    SilenceStage(Host& host, Silencer silencer, Marker& marker, NotifyMetrics& metrics, const Traits& traits)
-        : m_host(host)
-        , m_silencer(std::move(silencer))
-        , m_marker(marker)
-        , m_metrics(metrics)
-        , m_traits(traits)
-    {
-    }
+    using Stage::Stage;
     std::unique_ptr<StageRun> start(Notification& notification, Alerts alerts, Next next) override;
-
-private:
-    Host& m_host;
-    Silencer m_silencer;
-    Marker& m_marker;
-    NotifyMetrics& m_metrics;
-    const Traits& m_traits;
 };
 
 /// When a route's time intervals next begin or end, remembered until then: it takes some hundred looks at the calendar.
@@ -73,40 +45,20 @@ private:
 /// Ends the flush outside all of the route's active intervals, if it has any.
 class TimeActiveStage : public Stage {
 public:
-    TimeActiveStage(Host& host, const Config& config, NotifyMetrics& metrics, const Traits& traits)
-        : m_host(host)
-        , m_config(config)
-        , m_metrics(metrics)
-        , m_traits(traits)
-    {
-    }
+    using Stage::Stage;
     std::unique_ptr<StageRun> start(Notification& notification, Alerts alerts, Next next) override;
 
 private:
-    Host& m_host;
-    const Config& m_config;
-    NotifyMetrics& m_metrics;
-    const Traits& m_traits;
     IntervalChanges m_changes;
 };
 
 /// Ends the flush inside any of the route's mute intervals.
 class TimeMuteStage : public Stage {
 public:
-    TimeMuteStage(Host& host, const Config& config, NotifyMetrics& metrics, const Traits& traits)
-        : m_host(host)
-        , m_config(config)
-        , m_metrics(metrics)
-        , m_traits(traits)
-    {
-    }
+    using Stage::Stage;
     std::unique_ptr<StageRun> start(Notification& notification, Alerts alerts, Next next) override;
 
 private:
-    Host& m_host;
-    const Config& m_config;
-    NotifyMetrics& m_metrics;
-    const Traits& m_traits;
     IntervalChanges m_changes;
 };
 

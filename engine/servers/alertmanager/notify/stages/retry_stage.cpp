@@ -27,13 +27,13 @@ Duration Backoff::next()
 
 class RetryRun : public StageRun {
 public:
-    RetryRun(RetryStage& stage, Notification& notification, Alerts alerts, Alerts toSend, Stage::Next next)
-        : m_stage(stage)
+    RetryRun(const PipelineParts& parts, Notification& notification, Alerts alerts, Alerts toSend, Stage::Next next)
+        : m_parts(parts)
         , m_notification(notification)
         , m_alerts(std::move(alerts))
         , m_toSend(std::move(toSend))
         , m_next(std::move(next))
-        , m_backoff(stage.m_host.random())
+        , m_backoff(parts.host.random())
     {
         attempt();
     }
@@ -51,7 +51,7 @@ private:
     std::string namesSent(bool isResolved) const;
     Fields logFields() const;
 
-    RetryStage& m_stage;
+    const PipelineParts& m_parts;
     Notification& m_notification;
     Alerts m_alerts, m_toSend;
     Stage::Next m_next;
@@ -65,7 +65,7 @@ private:
 
 void RetryRun::attempt()
 {
-    auto& host = m_stage.m_host;
+    auto& host = m_parts.host;
     ++m_notification.attempts;
     m_isTickDue = false;
     // The next tick counts from the start of this attempt.
@@ -85,7 +85,7 @@ void RetryRun::attempt()
     const MessageContext context{.receiver = flush.receiver,
         .groupKey = flush.groupKey,
         .groupLabels = flush.groupLabels,
-        .externalUrl = m_stage.m_externalUrl,
+        .externalUrl = m_parts.externalUrl,
         .reason = m_notification.messageReason,
         .known = m_notification.receiverData,
         .routeLabels = flush.routeLabels};
@@ -95,12 +95,12 @@ void RetryRun::attempt()
 
 Fields RetryRun::fields() const
 {
-    const auto now = m_stage.m_host.clock().now();
+    const auto now = m_parts.host.clock().now();
     const auto resolved = std::ranges::count_if(m_toSend, [&](const auto& alert) { return alert->isResolvedAt(now); });
     const auto firing = static_cast<std::int64_t>(m_toSend.size()) - resolved;
     return {{"group", m_notification.flush.groupKey}, {"receiver", m_notification.flush.receiver},
         {"integration", m_notification.integration->label()},
-        {"to", endpointHostName(m_stage.m_host.network(), {.host = m_notification.notifier->target(), .port = 0})},
+        {"to", endpointHostName(m_parts.host.network(), {.host = m_notification.notifier->target(), .port = 0})},
         {"status", std::string(firing > 0 ? "firing" : "resolved")}, {"firing", firing},
         {"resolved", static_cast<std::int64_t>(resolved)}, {"attempt", std::int64_t{m_notification.attempts}},
         {"fingerprints", fingerprintList(m_toSend)}};
@@ -110,7 +110,7 @@ Fields RetryRun::fields() const
 std::string RetryRun::namesSent(bool isResolved) const
 {
     constexpr std::size_t namesMax = 20;
-    const auto now = m_stage.m_host.clock().now();
+    const auto now = m_parts.host.clock().now();
     std::set<std::string> names;
     for (const auto& alert : m_toSend)
         if (alert->isResolvedAt(now) == isResolved && names.size() < namesMax)
@@ -121,7 +121,7 @@ std::string RetryRun::namesSent(bool isResolved) const
 Fields RetryRun::logFields() const
 {
     Fields fields{{"receiver", m_notification.flush.receiver}, {"integration", m_notification.integration->label()}};
-    if (m_stage.m_traits.logsAsSlog)
+    if (m_parts.traits.logsAsSlog)
         fields.emplace_back("aggrGroup", m_notification.flush.groupKey);
     fields.emplace_back("attempts", std::int64_t{m_notification.attempts});
     return fields;
@@ -129,16 +129,16 @@ Fields RetryRun::logFields() const
 
 void RetryRun::countAttempt(bool ok)
 {
-    auto& metrics = m_stage.m_metrics;
+    auto& metrics = m_parts.metrics;
     metrics.requests(sender()).add();
-    metrics.latency(sender()).observe(seconds(m_stage.m_host.clock().elapsed() - m_attemptStart));
+    metrics.latency(sender()).observe(seconds(m_parts.host.clock().elapsed() - m_attemptStart));
     if (!ok)
         metrics.requestsFailed(sender()).add();
 }
 
 void RetryRun::answered(Notifier::Answer result)
 {
-    auto& trace = m_stage.m_host.trace();
+    auto& trace = m_parts.host.trace();
     m_call.reset();
     countAttempt(!result.error);
     m_notification.remark = result.remark;
@@ -154,11 +154,11 @@ void RetryRun::answered(Notifier::Answer result)
             sent.emplace_back(isResolved ? "resolved_names" : "firing_names", namesSent(isResolved));
         trace.record(kind::notificationSent, std::move(sent), m_notification.reason);
         auto said = logFields();
-        if (m_stage.m_traits.logsAsSlog) {
-            const auto& clock = m_stage.m_host.clock();
+        if (m_parts.traits.logsAsSlog) {
+            const auto& clock = m_parts.host.clock();
             said.emplace_back("duration", formatGoDuration(clock.elapsed() - m_attemptStart));
             std::ranges::move(
-                alertlog::alertFields(m_stage.m_traits, m_toSend, clock.now()), std::back_inserter(said));
+                alertlog::alertFields(m_parts.traits, m_toSend, clock.now()), std::back_inserter(said));
         }
         trace.log(m_notification.attempts > 1 ? "info" : "debug", "dispatcher", "Notify success", std::move(said));
         m_notification.isSent = true;
@@ -196,7 +196,7 @@ void RetryRun::answered(Notifier::Answer result)
 StageOutcome RetryRun::giveUp(std::string message, ErrorKind kind, std::string_view why, std::string text)
 {
     Error error{kind, std::move(message), {}};
-    m_stage.m_metrics.countFailure(sender(), m_lastError);
+    m_parts.metrics.countFailure(sender(), m_lastError);
     return endFailed(why, std::move(text), std::move(error), m_alerts);
 }
 
@@ -210,13 +210,13 @@ StageOutcome RetryRun::interrupt(Interruption why)
         const auto aborted = m_notification.notifier->abortText(contextError);
         auto failed = fields();
         failed.emplace_back("error", aborted);
-        if (!m_stage.m_traits.keepsErrorOnTimeout)
+        if (!m_parts.traits.keepsErrorOnTimeout)
             m_lastError = aborted;
-        m_stage.m_host.trace().record(kind::notificationFailed, std::move(failed));
+        m_parts.host.trace().record(kind::notificationFailed, std::move(failed));
     }
     if (m_lastError.empty())
         m_lastError = contextError;
-    const auto attempts = std::to_string(m_notification.attempts + (m_stage.m_traits.countsTimeoutAsAttempt ? 1 : 0));
+    const auto attempts = std::to_string(m_notification.attempts + (m_parts.traits.countsTimeoutAsAttempt ? 1 : 0));
     const auto text = formatText(isStopped
             ? I18n::tr("A reload or a shutdown stopped the flush after %n attempt. The last error was: %1|A reload or "
                         "a shutdown stopped the flush after %n attempts. The last error was: %1",
@@ -232,7 +232,7 @@ StageOutcome RetryRun::interrupt(Interruption why)
 
 std::unique_ptr<StageRun> RetryStage::start(Notification& notification, Alerts alerts, Next next)
 {
-    m_metrics.notifications({notification.integration->type, notification.flush.receiver}).add();
+    m_parts.metrics.notifications({notification.integration->type, notification.flush.receiver}).add();
     auto toSend = alerts;
     if (!notification.integration->sendResolved) {
         if (notification.firing.empty()) {
@@ -240,10 +240,10 @@ std::unique_ptr<StageRun> RetryStage::start(Notification& notification, Alerts a
             next(goOn(std::move(alerts)));
             return nullptr;
         }
-        const auto now = m_host.clock().now();
+        const auto now = m_parts.host.clock().now();
         std::erase_if(toSend, [&](const auto& alert) { return alert->isResolvedAt(now); });
     }
-    return std::make_unique<RetryRun>(*this, notification, std::move(alerts), std::move(toSend), std::move(next));
+    return std::make_unique<RetryRun>(m_parts, notification, std::move(alerts), std::move(toSend), std::move(next));
 }
 
 } // namespace halab::alertmanager

@@ -1,11 +1,6 @@
 #pragma once
 
-#include "alertmanager/notify/metrics.h"
-#include "alertmanager/notify/notifier.h"
 #include "alertmanager/notify/stages/stage.h"
-#include "host/host.h"
-
-#include <string>
 
 namespace halab::alertmanager {
 
@@ -26,22 +21,8 @@ private:
 /// Sends, again and again, until it is taken, refused, or the flush ends.
 class RetryStage : public Stage {
 public:
-    RetryStage(Host& host, NotifyMetrics& metrics, std::string externalUrl, const Traits& traits)
-        : m_host(host)
-        , m_metrics(metrics)
-        , m_externalUrl(std::move(externalUrl))
-        , m_traits(traits)
-    {
-    }
+    using Stage::Stage;
     std::unique_ptr<StageRun> start(Notification& notification, Alerts alerts, Next next) override;
-
-private:
-    friend class RetryRun;
-
-    Host& m_host;
-    NotifyMetrics& m_metrics;
-    std::string m_externalUrl;
-    const Traits& m_traits;
 };
 
 } // namespace halab::alertmanager

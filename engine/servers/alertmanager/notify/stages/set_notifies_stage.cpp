@@ -8,7 +8,7 @@ namespace halab::alertmanager {
 
 std::unique_ptr<StageRun> SetNotifiesStage::start(Notification& notification, Alerts alerts, Next next)
 {
-    m_log.log(notification.flush.groupKey, logReceiver(notification), notification.firing, notification.resolved,
+    m_parts.log.log(notification.flush.groupKey, logReceiver(notification), notification.firing, notification.resolved,
         2 * notification.flush.repeatInterval, notification.receiverData);
     if (!notification.isSent) {
         next(endSkipped(reason::nothingToSend,

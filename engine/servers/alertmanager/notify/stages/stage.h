@@ -76,10 +76,17 @@ class Stage {
 public:
     using Next = std::function<void(StageOutcome)>;
 
+    explicit Stage(const PipelineParts& parts)
+        : m_parts(parts)
+    {
+    }
     virtual ~Stage() = default;
     /// `next` comes once: perhaps before this returns (then nullptr is returned), otherwise from
     /// the run, which may be destroyed by it. `notification` outlives the run.
     virtual std::unique_ptr<StageRun> start(Notification& notification, Alerts alerts, Next next) = 0;
+
+protected:
+    const PipelineParts& m_parts;
 };
 
 inline StageOutcome goOn(Alerts alerts) { return {std::move(alerts), std::nullopt, {}}; }
@@ -90,6 +97,6 @@ StageOutcome endSkipped(std::string_view reason, std::string text, const Alerts&
 StageOutcome endFailed(std::string_view reason, std::string text, Error error, const Alerts& alerts);
 
 /// "1 alert", "2 alerts"
-std::string countText(std::size_t count, std::string_view noun = "alert");
+std::string countText(std::size_t count);
 
 } // namespace halab::alertmanager

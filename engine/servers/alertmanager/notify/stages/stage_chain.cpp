@@ -83,12 +83,7 @@ StageOutcome endFailed(std::string_view reason, std::string text, Error error, c
     return outcome;
 }
 
-std::string countText(std::size_t count, std::string_view noun)
-{
-    if (noun == "alert")
-        return I18n::tr("%n alert|%n alerts", nullptr, static_cast<int>(count));
-    return std::to_string(count) + " " + std::string(noun) + (count == 1 ? "" : "s");
-}
+std::string countText(std::size_t count) { return I18n::tr("%n alert|%n alerts", nullptr, static_cast<int>(count)); }
 
 std::string_view outcomeName(Decision::Outcome outcome)
 {

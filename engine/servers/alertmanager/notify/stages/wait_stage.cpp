@@ -49,22 +49,22 @@ private:
 
 std::unique_ptr<StageRun> WaitStage::start(Notification& notification, Alerts alerts, Next next)
 {
-    notification.position = m_peer ? m_peer->position() : -1;
-    const auto wait = m_peer ? m_peer->ownWait() : Duration{};
-    notification.waitStart = m_host.clock().elapsed();
+    notification.position = m_parts.peer ? m_parts.peer->position() : -1;
+    const auto wait = m_parts.peer ? m_parts.peer->ownWait() : Duration{};
+    notification.waitStart = m_parts.host.clock().elapsed();
     notification.waitEnd = notification.waitStart + wait;
     if (wait <= Duration{}) {
         next(goOn(std::move(alerts)));
         return nullptr;
     }
-    m_host.trace().record(kind::notifyWait,
+    m_parts.host.trace().record(kind::notifyWait,
         {{"group", notification.flush.groupKey}, {"receiver", notification.flush.receiver},
             {"integration", notification.integration->label()}, {"position", std::int64_t{notification.position}},
             {"wait", seconds(wait)}},
         {},
         formatText(I18n::tr("At position %1 in the cluster, it waits %2 so that the peers before it can notify first."),
             {std::to_string(notification.position), formatHumanDuration(wait)}));
-    return std::make_unique<WaitRun>(m_host, wait, notification.position, std::move(alerts), std::move(next));
+    return std::make_unique<WaitRun>(m_parts.host, wait, notification.position, std::move(alerts), std::move(next));
 }
 
 } // namespace halab::alertmanager
