@@ -1,5 +1,6 @@
 #include "alertmanager/alert_log.h"
 
+#include "base/text.h"
 #include "host/vocabulary.h"
 
 #include <algorithm>
@@ -19,10 +20,7 @@ std::string formatAlert(const Alert& alert, Time now)
 
 std::string formatAlertList(const Alerts& alerts, Time now)
 {
-    std::string out;
-    for (const auto& alert : alerts)
-        out += (out.empty() ? "" : " ") + formatAlert(*alert, now);
-    return "[" + out + "]";
+    return "[" + joined(alerts, " ", [now](const AlertPtr& alert) { return formatAlert(*alert, now); }) + "]";
 }
 
 std::string formatCountsByName(const Alerts& alerts)
@@ -30,10 +28,7 @@ std::string formatCountsByName(const Alerts& alerts)
     std::map<std::string, int, std::less<>> counts;
     for (const auto& alert : alerts)
         ++counts[std::string(alert->labels.get(model::alertNameLabel))];
-    std::string out;
-    for (const auto& [name, count] : counts)
-        out += (out.empty() ? "" : ", ") + name + ": " + std::to_string(count);
-    return out;
+    return joined(counts, ", ", [](const auto& count) { return count.first + ": " + std::to_string(count.second); });
 }
 
 constexpr char logComponent[] = "dispatcher";

@@ -1,7 +1,9 @@
 #include "alertmanager/api/models.h"
 
 #include "alertmanager/api/member_reader.h"
+#include "base/ascii.h"
 #include "base/gotext.h"
+#include "base/url.h"
 
 #include <cctype>
 #include <utility>
@@ -47,17 +49,7 @@ PostableAlert readAlert(const JsonValue& value, const Traits& traits, Pairs& pai
 
 bool isSchemeChar(char c, bool first)
 {
-    const bool letter = (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z');
-    return letter || (!first && ((c >= '0' && c <= '9') || c == '+' || c == '-' || c == '.'));
-}
-
-bool hasBadEscape(std::string_view text)
-{
-    for (auto at = text.find('%'); at != std::string_view::npos; at = text.find('%', at + 1))
-        if (at + 2 >= text.size() || !std::isxdigit(static_cast<unsigned char>(text[at + 1])) ||
-            !std::isxdigit(static_cast<unsigned char>(text[at + 2])))
-            return true;
-    return false;
+    return isAsciiLetter(c) || (!first && (isAsciiDigit(c) || c == '+' || c == '-' || c == '.'));
 }
 
 } // namespace
@@ -80,7 +72,7 @@ bool isRequestUri(std::string_view text)
     if (!rest.starts_with('/'))
         return false;
     if (rest.size() == text.size() || !rest.starts_with("//"))
-        return !hasBadEscape(rest.substr(0, rest.find('?')));
+        return isPercentEncoded(rest.substr(0, rest.find('?')));
     const auto authority = rest.substr(2, rest.find_first_of("/?", 2) - 2);
     const auto host = authority.substr(authority.rfind('@') == std::string_view::npos ? 0 : authority.rfind('@') + 1);
     if (host.find_first_of(" <>\"`{}|\\^") != std::string_view::npos)
@@ -90,7 +82,7 @@ bool isRequestUri(std::string_view text)
         if (host.find_first_not_of("0123456789", port + 1) != std::string_view::npos)
             return false;
     const auto path = rest.substr(2 + authority.size());
-    return !hasBadEscape(path.substr(0, path.find('?')));
+    return isPercentEncoded(path.substr(0, path.find('?')));
 }
 
 Checked<std::vector<PostableAlert>> readAlerts(std::string_view text, const Traits& traits)

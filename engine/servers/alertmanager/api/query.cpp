@@ -29,28 +29,24 @@ bool Query::boolean(std::string_view key, bool otherwise) const
 
 Checked<std::vector<model::Matcher>> Query::receiverMatchers(MatcherMode mode) const
 {
-    std::vector<model::Matcher> matchers;
-    for (const auto& [name, value] : m_values) {
-        if (name != "receiver_matchers")
-            continue;
-        auto matcher = parseMatcher(value, mode);
-        if (!matcher)
-            return std::unexpected(
-                handlerError(400, "failed to parse receiver_matchers param: " + matcher.error().message));
-        matchers.push_back(std::move(*matcher));
-    }
-    return matchers;
+    return matchersOf("receiver_matchers", "failed to parse receiver_matchers param: ", mode, nullptr);
 }
 
 Checked<std::vector<model::Matcher>> Query::filter(MatcherMode mode, MatcherNotices* notices) const
 {
+    return matchersOf("filter", "", mode, notices);
+}
+
+Checked<std::vector<model::Matcher>> Query::matchersOf(
+    std::string_view key, const char* errorPrefix, MatcherMode mode, MatcherNotices* notices) const
+{
     std::vector<model::Matcher> matchers;
     for (const auto& [name, value] : m_values) {
-        if (name != "filter")
+        if (name != key)
             continue;
         auto matcher = parseMatcher(value, mode, notices);
         if (!matcher)
-            return std::unexpected(handlerError(400, matcher.error().message));
+            return std::unexpected(handlerError(400, errorPrefix + matcher.error().message));
         matchers.push_back(std::move(*matcher));
     }
     return matchers;

@@ -33,6 +33,8 @@ public:
 
 private:
     const std::string* last(std::string_view key) const;
+    Checked<std::vector<model::Matcher>> matchersOf(
+        std::string_view key, const char* errorPrefix, MatcherMode mode, MatcherNotices* notices) const;
 
     QueryValues m_values;
 };

@@ -12,18 +12,12 @@ namespace halab::alertmanager::api {
 
 namespace {
 
-bool sameLetter(char a, char b, bool anyCase)
-{
-    return a == b || (anyCase && lowerAscii(a) == lowerAscii(b));
-}
-
 /// The parameter, where `path` fits. Without a parameter it is empty.
 std::optional<std::string> fit(std::string_view pattern, std::string_view path, bool anyCase = false)
 {
     const auto mark = pattern.find_first_of(":*");
     const auto fixed = pattern.substr(0, mark);
-    if (path.size() < fixed.size() ||
-        !std::equal(fixed.begin(), fixed.end(), path.begin(), [&](char a, char b) { return sameLetter(a, b, anyCase); }))
+    if (anyCase ? !equalIgnoringCase(path.substr(0, fixed.size()), fixed) : !path.starts_with(fixed))
         return std::nullopt;
     const auto rest = path.substr(fixed.size());
     if (mark == std::string_view::npos)

@@ -65,8 +65,8 @@ public:
 
     bool operator()(json::Writer& writer)
     {
-        if (!m_isSorted)
-            return findSome() || writeSome(writer);
+        if (!m_isSorted && findSome())
+            return true;
         return writeSome(writer);
     }
 
@@ -162,17 +162,15 @@ void writeSilence(
 /// Each matcher of the filter must be one of the silence's, letter for letter.
 bool holdsAll(const Silence& silence, const std::vector<model::Matcher>& filter)
 {
-    return std::all_of(filter.begin(), filter.end(), [&](const model::Matcher& wanted) {
-        return std::find(silence.matchers.begin(), silence.matchers.end(), wanted) != silence.matchers.end();
-    });
+    return std::ranges::all_of(
+        filter, [&](const auto& wanted) { return std::ranges::contains(silence.matchers, wanted); });
 }
 
 http::Response notStored(const Error& error) { return api::handlerError(500, api::notStoredText(error)); }
 
-std::unexpected<http::Response> notAUuid(const std::string& id)
+http::Response notAUuid(const std::string& id)
 {
-    return std::unexpected(
-        api::validationError(api::invalidFormat, "silenceID in path must be of type uuid: " + goQuote(id)));
+    return api::validationError(api::invalidFormat, "silenceID in path must be of type uuid: " + goQuote(id));
 }
 
 /// The framework's sense of a UUID: either case, the hyphens may be missing.
@@ -187,11 +185,6 @@ bool looksLikeUuid(std::string_view text)
                 return false;
     }
     return text.empty();
-}
-
-api::Checked<std::string> checkId(const std::string& id)
-{
-    return looksLikeUuid(id) ? api::Checked<std::string>(id) : notAUuid(id);
 }
 
 } // namespace
@@ -250,25 +243,23 @@ api::DeferredResponse ApiV2::postSilence(const http::Request& request, const std
     return m_silenceChanges.enqueue(create, refuse);
 }
 
-api::DeferredResponse ApiV2::getSilence(const http::Request&, const std::string& parameter)
+api::DeferredResponse ApiV2::getSilence(const http::Request&, const std::string& id)
 {
-    const auto id = checkId(parameter);
-    if (!id)
-        return id.error();
-    const auto* silence = m_parts.silences.find(*id);
+    if (!looksLikeUuid(id))
+        return notAUuid(id);
+    const auto* silence = m_parts.silences.find(id);
     if (!silence)
         return api::emptyAnswer(404);
     json::Writer writer;
-    writeSilence(writer, *silence, *m_parts.silences.stored(*id), m_parts.host.clock().now(), m_parts.traits);
+    writeSilence(writer, *silence, *m_parts.silences.stored(id), m_parts.host.clock().now(), m_parts.traits);
     return api::jsonAnswer(writer.take());
 }
 
-api::DeferredResponse ApiV2::deleteSilence(const http::Request&, const std::string& parameter)
+api::DeferredResponse ApiV2::deleteSilence(const http::Request&, const std::string& id)
 {
-    const auto id = checkId(parameter);
-    if (!id)
-        return id.error();
-    const auto expire = [this, id = *id] {
+    if (!looksLikeUuid(id))
+        return notAUuid(id);
+    const auto expire = [this, id] {
         const auto expired = m_parts.silences.expire(id);
         if (!expired && expired.error().kind == ErrorKind::NotFound && m_parts.traits.returns404ForUnknownSilence)
             return api::emptyAnswer(404);

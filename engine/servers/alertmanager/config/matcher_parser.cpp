@@ -3,6 +3,7 @@
 #include "alertmanager/config/matcher_utf8.h"
 #include "base/gotext.h"
 #include "base/text.h"
+#include "base/utf8.h"
 
 #include <algorithm>
 #include <tuple>
@@ -13,7 +14,7 @@ namespace matcher_syntax {
 
 using model::Matcher;
 
-bool isBlank(char c) { return c == ' ' || c == '\t' || c == '\n' || c == '\f' || c == '\r'; }
+constexpr std::string_view blanks = " \t\n\f\r";
 
 bool isNameStart(char c) { return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || c == '_' || c == ':'; }
 
@@ -51,25 +52,17 @@ struct Parts {
 
 bool split(std::string_view text, Parts& parts)
 {
-    const auto trimFront = [&text] {
-        while (!text.empty() && isBlank(text.front()))
-            text.remove_prefix(1);
-    };
-    trimFront();
+    text = trimmed(text, blanks);
     if (text.empty() || !isNameStart(text.front()))
         return false;
     std::size_t length = 1;
     while (length < text.size() && isNamePart(text[length]))
         ++length;
     parts.name = text.substr(0, length);
-    text.remove_prefix(length);
-    trimFront();
+    text = trimmed(text.substr(length), blanks);
     if (!takeOperator(text, parts.type))
         return false;
-    trimFront();
-    while (!text.empty() && isBlank(text.back()))
-        text.remove_suffix(1);
-    parts.value = text;
+    parts.value = trimmed(text, blanks);
     return true;
 }
 
@@ -117,17 +110,10 @@ Result<std::string> unescape(std::string_view raw)
 std::string replaceInvalidUtf8(std::string_view text)
 {
     std::string out;
-    for (std::size_t i = 0; i < text.size();) {
-        std::size_t length = 1;
-        while (length < 4 && i + length < text.size() && !isValidUtf8(text.substr(i, length)))
-            ++length;
-        if (!isValidUtf8(text.substr(i, length))) {
-            out += "\xEF\xBF\xBD";
-            ++i;
-            continue;
-        }
-        out += text.substr(i, length);
-        i += length;
+    while (!text.empty()) {
+        const auto rune = decodeUtf8(text);
+        appendUtf8(out, rune.valid ? rune.value : U'\uFFFD');
+        text.remove_prefix(rune.size);
     }
     return out;
 }
@@ -203,13 +189,7 @@ std::string matcherText(const model::Matcher& matcher)
 
 std::string matchersText(const std::vector<model::Matcher>& matchers)
 {
-    std::string text = "{";
-    for (const auto& matcher : matchers) {
-        if (text.size() > 1)
-            text += ',';
-        text += matcherText(matcher);
-    }
-    return text += '}';
+    return "{" + joined(matchers, ",", matcherText) + "}";
 }
 
 void sortMatchers(std::vector<model::Matcher>& matchers)

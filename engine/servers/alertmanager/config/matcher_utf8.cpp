@@ -2,6 +2,8 @@
 
 #include "alertmanager/config/matcher_parser.h"
 #include "base/gotext.h"
+#include "base/runes.h"
+#include "base/text.h"
 #include "base/utf8.h"
 #include "model/labels.h"
 
@@ -137,24 +139,17 @@ Result<Piece> Scanner::scanQuoted(std::size_t start, int from)
     return wrong(start, from, "missing end \"");
 }
 
-int digitOf(char c)
-{
-    if (c >= '0' && c <= '9')
-        return c - '0';
-    const char small = static_cast<char>(c | 0x20);
-    return small >= 'a' && small <= 'f' ? small - 'a' + 10 : 16;
-}
-
 /// The number of an escape: exactly `count` digits of base `base`.
-std::optional<std::uint32_t> escapedNumber(std::string_view text, std::size_t count, int base)
+std::optional<std::uint32_t> escapedNumber(std::string_view text, std::size_t count, unsigned base)
 {
     if (text.size() < count)
         return std::nullopt;
     std::uint32_t value = 0;
     for (const char c : text.substr(0, count)) {
-        if (digitOf(c) >= base)
+        const auto digit = digitValue(static_cast<unsigned char>(c));
+        if (digit >= base)
             return std::nullopt;
-        value = value * static_cast<std::uint32_t>(base) + static_cast<std::uint32_t>(digitOf(c));
+        value = value * base + digit;
     }
     return value;
 }
@@ -269,8 +264,7 @@ Result<Matcher> Reader::readMatcher()
 Status Reader::readEnd()
 {
     if (m_hasBrace) {
-        if (const auto brace = expect({Kind::CloseBrace}, "expected close brace"); !brace)
-            return std::unexpected(brace.error());
+        HALAB_TRY(expect({Kind::CloseBrace}, "expected close brace"));
     } else if (isNext(Kind::CloseBrace)) {
         return fail(ErrorKind::InvalidInput, "0:" + std::to_string(m_scanner.peek()->to) + ": }: expected opening brace");
     }
@@ -312,13 +306,6 @@ Result<std::vector<Matcher>> Reader::read()
     return matchers;
 }
 
-bool isSame(const std::vector<Matcher>& a, const std::vector<Matcher>& b)
-{
-    return std::ranges::equal(a, b, [](const Matcher& x, const Matcher& y) {
-        return x.type() == y.type() && x.name() == y.name() && x.value() == y.value();
-    });
-}
-
 } // namespace matcher_utf8
 
 Result<std::vector<model::Matcher>> parseMatchersUtf8(std::string_view text) { return matcher_utf8::Reader(text).read(); }
@@ -331,9 +318,7 @@ using Matchers = std::vector<Matcher>;
 Result<Matchers> choose(std::string_view text, Result<Matchers> modern, Result<Matchers> classic, MatcherNotices* notices)
 {
     if (classic && notices && !modern) {
-        std::string suggestion;
-        for (const auto& matcher : *classic)
-            suggestion += (suggestion.empty() ? "" : ",") + matcherText(matcher);
+        auto suggestion = joined(*classic, ",", matcherText);
         notices->push_back({.message = "These matchers are not valid by the UTF-8 rules, so they are read by the "
                                        "classic rules. Write them as suggested, and both rules read them the same way.",
             .input = std::string(text),
@@ -342,7 +327,7 @@ Result<Matchers> choose(std::string_view text, Result<Matchers> modern, Result<M
     }
     if (!modern || !classic)
         return modern ? modern : classic;
-    if (isSame(*modern, *classic))
+    if (*modern == *classic)
         return modern;
     if (notices)
         notices->push_back(

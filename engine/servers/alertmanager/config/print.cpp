@@ -77,11 +77,7 @@ struct ValuePrinter {
     void operator()(Duration d) const { out += " " + formatDuration(d) + "\n"; }
     void operator()(const std::vector<std::string>& list) const
     {
-        if (list.empty()) {
-            out += " []\n";
-            return;
-        }
-        out += "\n";
+        out += list.empty() ? " []\n" : "\n";
         for (const auto& text : list)
             appendText(out += pad(indent) + "- ", text, indent + 2);
     }

@@ -4,6 +4,7 @@
 #include "alertmanager/timeinterval/time_interval.h"
 #include "base/ascii.h"
 #include "base/gotext.h"
+#include "base/text.h"
 #include "base/timezone.h"
 
 #include <array>
@@ -198,10 +199,8 @@ void printList(
 {
     if (!ranges || ranges->empty())
         return;
-    ((out += pad) += key) += ": [";
-    for (std::size_t i = 0; i < ranges->size(); ++i)
-        (out += i == 0 ? "" : ", ") += flowText((*ranges)[i], name);
-    out += "]\n";
+    const auto textOf = [&](const InclusiveRange& r) { return flowText(r, name); };
+    out += pad + key + ": [" + joined(*ranges, ", ", textOf) + "]\n";
 }
 
 std::string clockText(int minute)

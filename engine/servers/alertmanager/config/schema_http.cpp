@@ -4,6 +4,7 @@
 #include "alertmanager/config/schema.h"
 #include "base/ascii.h"
 #include "base/gotext.h"
+#include "base/text.h"
 #include "host/outbound/client.h"
 
 #include <algorithm>
@@ -95,10 +96,7 @@ HttpConfigError checkAuthorization(Settings& http)
         return "authorization is not compatible with bearer_token & bearer_token_file";
     if (areSeveralSet(settings, {"credentials", "credentials_file", "credentials_ref"}))
         return "at most one of authorization credentials & credentials_file must be configured";
-    auto type = settings.text("type");
-    const auto isSpace = [](char c) { return std::isspace(static_cast<unsigned char>(c)) != 0; };
-    type.erase(type.begin(), std::ranges::find_if_not(type, isSpace));
-    type.erase(std::find_if_not(type.rbegin(), type.rend(), isSpace).base(), type.end());
+    const auto type = trimSpace(settings.text("type"));
     if (equalIgnoringCase(type, "basic"))
         return R"(authorization type cannot be set to "basic", use "basic_auth" instead)";
     settings.find("type")->value = type.empty() ? std::string("Bearer") : type;

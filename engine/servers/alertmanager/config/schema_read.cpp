@@ -372,6 +372,18 @@ SettingValue zeroValue(const Field& field, const Traits& traits)
 
 } // namespace schema_detail
 
+std::optional<std::string> checkUrl(std::string_view text)
+{
+    const auto url = parseUrl(text);
+    if (!url)
+        return url.error().message;
+    if (url->scheme != "http" && url->scheme != "https")
+        return "unsupported scheme " + goQuote(url->scheme) + " for URL";
+    if (url->host.empty() && url->port == 0)
+        return "missing host for URL";
+    return std::nullopt;
+}
+
 Result<Duration> parseSpan(std::string_view text, const Traits& traits)
 {
     return traits.isAtLeast(v0_28) ? parseDurationWithUnitErrors(text) : parseDuration(text);

@@ -116,15 +116,6 @@ const Schema& email()
     return schema;
 }
 
-Complaint checkResponder(Settings& settings)
-{
-    if (!settings.isSet("id") && !settings.isSet("username") && !settings.isSet("name"))
-        return "opsGenieConfig responder {" + settings.text("id") + " " + settings.text("name") + " " +
-            settings.text("username") + " " + settings.text("type") +
-            "} has to have at least one of id, username or name specified";
-    return {};
-}
-
 const Schema& opsgenieResponder()
 {
     static const Schema schema{"config.OpsGenieConfigResponder", "[]config.OpsGenieConfigResponder", {{"id"}, {"name"}, {"username"}, {"type"}}};
@@ -139,14 +130,14 @@ Complaint checkOpsgenie(Settings& settings, const Traits&)
     if (!responders)
         return {};
     static constexpr std::array<std::string_view, 5> types{"team", "teams", "user", "escalation", "schedule"};
-    for (auto& responder : *responders) {
-        if (auto complaint = checkResponder(responder))
-            return complaint;
+    for (const auto& responder : *responders) {
         const auto type = responder.text("type");
+        const auto subject = "opsGenieConfig responder {" + responder.text("id") + " " + responder.text("name") + " " +
+            responder.text("username") + " " + type + "}";
+        if (!responder.isSet("id") && !responder.isSet("username") && !responder.isSet("name"))
+            return subject + " has to have at least one of id, username or name specified";
         if (type.find("{{") == std::string::npos && std::ranges::find(types, type) == types.end())
-            return "opsGenieConfig responder {" + responder.text("id") + " " + responder.text("name") + " " +
-                responder.text("username") + " " + type +
-                "} type does not match valid options ^(team|teams|user|escalation|schedule)$";
+            return subject + " type does not match valid options ^(team|teams|user|escalation|schedule)$";
     }
     return {};
 }

@@ -2,6 +2,7 @@
 
 #include "alertmanager/config/readers.h"
 #include "alertmanager/config/schema.h"
+#include "alertmanager/config/schema_receivers.h"
 #include "base/gotext.h"
 
 #include <algorithm>
@@ -11,14 +12,8 @@ namespace halab::alertmanager {
 
 namespace config_validation {
 
-using Complaint = std::optional<std::string>;
-
-Complaint atMostOne(const Settings& global, const char* a, const char* b)
-{
-    return global.isSet(a) && global.isSet(b)
-        ? Complaint(std::string("at most one of ") + a + " & " + b + " must be configured")
-        : Complaint();
-}
+using receiver_schema::atMostOne;
+using receiver_schema::Complaint;
 
 /// A token for Slack's API and a webhook exclude each other, unless the webhook is the API.
 Complaint checkGlobalSlack(const Settings& global)

@@ -32,10 +32,8 @@ public:
             return m_isV2 ? complain("exceeded max depth") : invalid("exceeded max depth");
         if (atEnd())
             return unexpectedEnd();
-        if (m_text[m_at] == '"') {
-            ++m_at;
+        if (take('"'))
             return string();
-        }
         const auto begin = m_at;
         const auto kept = m_out ? m_out->beginValue() : 0;
         JsonValue::Kind kind{};
@@ -87,6 +85,16 @@ private:
         m_complaint = std::move(why);
         return false;
     }
+
+    /// Steps over `c` if it comes next.
+    bool take(char c)
+    {
+        if (atEnd() || m_text[m_at] != c)
+            return false;
+        ++m_at;
+        return true;
+    }
+
     bool unexpectedEnd() { return complain("unexpected EOF"); }
     bool invalid(const std::string& context)
     {
@@ -129,24 +137,16 @@ private:
 
     bool number()
     {
-        if (m_text[m_at] == '-')
-            ++m_at;
-        if (!atEnd() && m_text[m_at] == '0')
-            ++m_at;
-        else if (!digits("in numeric literal"))
+        take('-');
+        if (!take('0') && !digits("in numeric literal"))
             return false;
-        if (!atEnd() && m_text[m_at] == '.') {
-            ++m_at;
-            if (!digits("after decimal point in numeric literal"))
-                return false;
-        }
-        if (!atEnd() && (m_text[m_at] == 'e' || m_text[m_at] == 'E')) {
-            ++m_at;
-            if (!atEnd() && (m_text[m_at] == '+' || m_text[m_at] == '-'))
-                ++m_at;
-            return digits("in exponent of numeric literal");
-        }
-        return true;
+        if (take('.') && !digits("after decimal point in numeric literal"))
+            return false;
+        if (!take('e') && !take('E'))
+            return true;
+        if (!take('+'))
+            take('-');
+        return digits("in exponent of numeric literal");
     }
 
     bool string() // the opening quote is behind
@@ -202,19 +202,14 @@ private:
     {
         ++m_at;
         skipBlanks();
-        if (!atEnd() && m_text[m_at] == ']') {
-            ++m_at;
+        if (take(']'))
             return true;
-        }
         while (value(depth + 1)) {
             skipBlanks();
-            if (!atEnd() && m_text[m_at] == ']') {
-                ++m_at;
+            if (take(']'))
                 return true;
-            }
-            if (atEnd() || m_text[m_at] != ',')
+            if (!take(','))
                 return invalid("after array element");
-            ++m_at;
         }
         return false;
     }
@@ -223,31 +218,24 @@ private:
     {
         ++m_at;
         skipBlanks();
-        if (!atEnd() && m_text[m_at] == '}') {
-            ++m_at;
+        if (take('}'))
             return true;
-        }
         while (true) {
             skipBlanks();
-            if (atEnd() || m_text[m_at] != '"')
+            if (!take('"'))
                 return invalid("looking for beginning of object key string");
-            ++m_at;
             if (!string())
                 return false;
             skipBlanks();
-            if (atEnd() || m_text[m_at] != ':')
+            if (!take(':'))
                 return invalid("after object key");
-            ++m_at;
             if (!value(depth + 1))
                 return false;
             skipBlanks();
-            if (!atEnd() && m_text[m_at] == '}') {
-                ++m_at;
+            if (take('}'))
                 return true;
-            }
-            if (atEnd() || m_text[m_at] != ',')
+            if (!take(','))
                 return invalid("after object key:value pair");
-            ++m_at;
         }
     }
 

@@ -8,27 +8,19 @@
 
 namespace halab::alertmanager {
 
-AlertStore::Subscription::Subscription(Subscription&& other) noexcept
-    : m_store(std::exchange(other.m_store, nullptr))
-    , m_handle(other.m_handle)
-{
-}
-
-AlertStore::Subscription& AlertStore::Subscription::operator=(Subscription&& other) noexcept
-{
-    if (this != &other) {
-        reset();
-        m_store = std::exchange(other.m_store, nullptr);
-        m_handle = other.m_handle;
+class AlertStore::Unsubscriber final : public Pending {
+public:
+    Unsubscriber(AlertStore& store, int handle)
+        : m_store(store)
+        , m_handle(handle)
+    {
     }
-    return *this;
-}
+    ~Unsubscriber() override { m_store.m_subscribers.erase(m_handle); }
 
-void AlertStore::Subscription::reset()
-{
-    if (auto* store = std::exchange(m_store, nullptr))
-        store->m_subscribers.erase(m_handle);
-}
+private:
+    AlertStore& m_store;
+    int m_handle;
+};
 
 namespace alert_store {
 
@@ -165,7 +157,7 @@ AlertStore::Subscription AlertStore::subscribe(Subscriber subscriber)
     for (const auto& alert : all())
         subscriber(alert);
     m_subscribers.emplace(handle, std::make_shared<const Subscriber>(std::move(subscriber)));
-    return {*this, handle};
+    return std::make_unique<Unsubscriber>(*this, handle);
 }
 
 void AlertStore::clear()

@@ -35,23 +35,7 @@ public:
     using Subscriber = std::function<void(const AlertPtr&)>;
 
     /// Ends a subscription when it goes away. Must not outlive the store.
-    class [[nodiscard]] Subscription {
-    public:
-        Subscription() = default;
-        Subscription(AlertStore& store, int handle)
-            : m_store(&store)
-            , m_handle(handle)
-        {
-        }
-        ~Subscription() { reset(); }
-        Subscription(Subscription&& other) noexcept;
-        Subscription& operator=(Subscription&& other) noexcept;
-        void reset();
-
-    private:
-        AlertStore* m_store = nullptr;
-        int m_handle = 0;
-    };
+    using Subscription = Call;
 
     struct Limits {
         const Traits& traits;
@@ -73,13 +57,15 @@ public:
     Alerts some(std::optional<std::uint64_t> after, std::size_t count) const;
 
     /// `subscriber` first gets all alerts of the store, before this call returns.
-    Subscription subscribe(Subscriber subscriber);
+    [[nodiscard]] Subscription subscribe(Subscriber subscriber);
 
     void collectGarbage();
     /// Drops all alerts without telling the subscribers.
     void clear();
 
 private:
+    class Unsubscriber;
+
     void scheduleGc();
     bool hasRoomFor(const Alert& alert);
     std::vector<std::pair<exposition::LabelValues, double>> countStates() const;

@@ -75,21 +75,10 @@ std::string withoutUnicodeSpace(std::string_view text)
 Result<Value> urlUnescape(const ValueList& arguments)
 {
     const auto& escaped = text(arguments, 0);
-    const auto isDigit = [&](std::size_t i) {
-        return i < escaped.size() && std::isxdigit(static_cast<unsigned char>(escaped[i])) != 0;
-    };
-    std::string out;
-    for (std::size_t i = 0; i < escaped.size(); ++i) {
-        if (escaped[i] != '%') {
-            out += escaped[i] == '+' ? ' ' : escaped[i];
-            continue;
-        }
-        if (!isDigit(i + 1) || !isDigit(i + 2))
-            return fail(ErrorKind::InvalidInput, "invalid URL escape " + goQuote(escaped.substr(i, 3)));
-        out += percentDecode(escaped.substr(i, 3));
-        i += 2;
-    }
-    return Value(std::move(out));
+    for (auto at = escaped.find('%'); at != std::string::npos; at = escaped.find('%', at + 1))
+        if (const auto escape = escaped.substr(at, 3); !isPercentEncoded(escape))
+            return fail(ErrorKind::InvalidInput, "invalid URL escape " + goQuote(escape));
+    return Value(percentDecode(escaped, true));
 }
 
 const gotemplate::GoTime& time(const ValueList& arguments, std::size_t i) { return *arguments[i].as<gotemplate::GoTime>(); }
