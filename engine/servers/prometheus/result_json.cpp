@@ -122,7 +122,6 @@ void appendLabels(std::string& out, const model::Labels& labels)
 void writeStatistics(json::Writer& json, const promql::QueryStatistics& statistics)
 {
     const auto& timings = statistics.timings;
-    const auto seconds = [](Duration d) { return std::chrono::duration<double>(d).count(); };
     json.beginObject().key("timings").beginObject();
     json.field("evalTotalTime", seconds(timings.evalTotal)).field("resultSortTime", seconds(timings.resultSort));
     json.field("queryPreparationTime", seconds(timings.queryPreparation));

@@ -20,7 +20,6 @@
 #include "prometheus/query_log.h"
 #include "prometheus/flags/release_flags.h"
 #include "prometheus/remote/remote_writer.h"
-#include "prometheus/remote/scraped_metadata.h"
 #include "prometheus/rules/alerting_rule.h"
 #include "prometheus/rules/heartbeat.h"
 #include "prometheus/storage/retention.h"
@@ -68,22 +67,7 @@ public:
     bool isDiscoveringTargets() const { return m_scrapeDiscovery.hasPendingChanges(); }
     Notifier& notifier() { return m_notifier; }
     const ScrapeManager& scrapes() const { return m_scrapes; }
-    std::vector<const AlertingRule*> alertingRules() const
-    {
-        std::vector<const AlertingRule*> out;
-        for (const RuleGroup* group : m_rules.groups())
-            for (const auto& rule : group->rules())
-                if (const auto* alerting = dynamic_cast<const AlertingRule*>(rule.get()))
-                    out.push_back(alerting);
-        return out;
-    }
-    void forgetAlerts()
-    {
-        for (const RuleGroup* group : m_rules.groups())
-            for (const auto& rule : group->rules())
-                if (auto* alerting = dynamic_cast<AlertingRule*>(rule.get()))
-                    alerting->forgetAlerts();
-    }
+    std::vector<AlertingRule*> alertingRules() const { return m_rules.alertingRules(); }
 
 private:
     /// `prefix` goes before what is wrong with the configuration file (not its rule files).
@@ -550,12 +534,10 @@ Status PrometheusNode::reload()
         m_configContent = configContent();
     if (reloaded) {
         std::string survivors; // the alerts of a removed rule vanish without an event
-        for (const RuleGroup* group : m_rules.groups())
-            for (const auto& rule : group->rules())
-                if (const auto* alerting = dynamic_cast<const AlertingRule*>(rule.get()))
-                    for (const auto& [key, alert] : alerting->alerts())
-                        if (survivors.size() < 16'384)
-                            survivors += (survivors.empty() ? "" : ",") + model::fingerprintText(alert.labels.fingerprint());
+        for (const AlertingRule* rule : alertingRules())
+            for (const auto& [key, alert] : rule->alerts())
+                if (survivors.size() < 16'384)
+                    survivors += (survivors.empty() ? "" : ",") + model::fingerprintText(alert.labels.fingerprint());
         m_host.trace().record(kind::configReloaded, {{"ok", true}, {"fingerprints", survivors}});
         return reloaded;
     }
@@ -657,7 +639,8 @@ bool forgetAlerts(Node& node)
     auto* server = dynamic_cast<PrometheusNode*>(&node);
     if (server == nullptr)
         return false;
-    server->forgetAlerts();
+    for (AlertingRule* rule : server->alertingRules())
+        rule->forgetAlerts();
     return true;
 }
 

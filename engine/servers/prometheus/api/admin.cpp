@@ -17,13 +17,6 @@ ApiResult adminDisabled()
     return std::unexpected(ApiError{ApiErrorType::Unavailable, "admin APIs disabled"});
 }
 
-/// The words of Go's strconv.ParseBool.
-bool isGoBoolean(std::string_view text)
-{
-    constexpr std::string_view words[]{"1", "t", "T", "TRUE", "true", "True", "0", "f", "F", "FALSE", "false", "False"};
-    return std::find(std::begin(words), std::end(words), text) != std::end(words);
-}
-
 } // namespace
 
 ApiResult Api::deleteSeries(const ApiParameters& parameters, const http::PathParameters&) const
@@ -67,7 +60,7 @@ ApiResult Api::snapshot(const ApiParameters& parameters, const http::PathParamet
     if (!m_sources.services.options.enableAdminApi)
         return adminDisabled();
     const std::string skipHead = parameters.get("skip_head");
-    if (!skipHead.empty() && !isGoBoolean(skipHead))
+    if (!skipHead.empty() && !parseGoBoolean(skipHead))
         return invalidParameter("skip_head",
             "unable to parse boolean: strconv.ParseBool: parsing " + goQuote(skipHead) + ": invalid syntax");
     return std::unexpected(ApiError{ApiErrorType::Internal,

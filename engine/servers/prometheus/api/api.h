@@ -78,8 +78,16 @@ private:
     using Reading = std::function<JsonMaterial()>;
     using Long = std::expected<Reading, ApiError> (Api::*)(const ApiParameters&) const;
 
+    using Done = AsyncResponseQueue::DoneCallback;
+    /// Answers through the last argument, which also counts the response.
+    using Handler =
+        std::function<void(const http::Request&, const http::PathParameters&, const http::Responder&, const Done&)>;
+
     // routes.cpp
     void installApi();
+    /// Adds a route that answers 503 until the server is ready.
+    void whenReady(const char* method, const std::string& route, Handler handler);
+    Done withAllowedOrigin(const http::Request& request, Done done) const;
     void api(const char* method, const char* path, Method handler);
     void queries(const char* method, const char* path, Plan plan);
     void longs(const char* method, const char* path, Long handler);

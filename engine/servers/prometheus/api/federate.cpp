@@ -12,6 +12,12 @@ namespace halab::prometheus {
 
 namespace {
 
+struct FederationOptions {
+    model::Labels externalLabels;
+    exposition::EscapingScheme escaping = exposition::EscapingScheme::AllowUtf8;
+    bool quotesNames = true; ///< 2.42 writes any name as it is
+};
+
 struct FederatedSeries {
     std::string_view name;
     model::Labels labels;
@@ -70,7 +76,7 @@ void write(exposition::PageWriter& page, std::string_view name, const FederatedS
     page.sample(name, labels, series.sample.v, series.sample.t);
 }
 
-std::string writePage(const std::vector<tsdb::Selection>& selections, const FederationOptions& options)
+std::string federationText(const std::vector<tsdb::Selection>& selections, const FederationOptions& options)
 {
     const auto found = seriesOf(selections);
     exposition::PageWriter page(exposition::Format::Text, options.quotesNames);
@@ -98,28 +104,11 @@ OwnPage ownPage(const http::Request& request, const Traits& traits)
         .escaping = escaping};
 }
 
-Result<ReadFederation> federate(const std::vector<std::string>& selectors, const FederationOptions& options)
-{
-    std::vector<std::vector<model::Matcher>> sets;
-    for (const std::string& selector : selectors) {
-        auto matchers = promql::parseMetricSelector(selector, options.semantics);
-        HALAB_TRY(matchers);
-        if (!matchers->empty()) // `{}` matches nothing here, as in the original
-            sets.push_back(std::move(*matchers));
-    }
-    return ReadFederation([sets, options](const tsdb::Head& head) {
-        const auto lookback = std::chrono::duration_cast<std::chrono::milliseconds>(options.lookback).count();
-        const auto selections = std::make_shared<std::vector<tsdb::Selection>>();
-        std::size_t series = 0;
-        for (const auto& matchers : sets) {
-            selections->push_back(head.select(matchers, options.now - lookback, options.now, tsdb::Want::Newest));
-            series += selections->back().size();
-        }
-        return FederationPage{
-            .write = [selections, options] { return writePage(*selections, options); }, .series = series};
-    });
-}
-
+/// The page of /federate: the newest sample of each series that a selector matches, in the text format 0.0.4 with its
+/// timestamp; staleness markers are left out. Families by name, series in the order of their labels (the original's is
+/// that of an unstable sort). A series' labels come first on its line, then the external labels that it lacks;
+/// `instance` is always there, so that the server that scrapes this one does not add its own. Error: of a selector, as
+/// the original says it. Source: Prometheus 2.42 web/federate.go; 3.5 for names in quotes, or escaped.
 void Api::federatePage(const http::Request& request, const AsyncResponseQueue::DoneCallback& done, AsyncResponseQueue::IsClientWaiting isWanted) const
 {
     const Services& services = m_sources.services;
@@ -133,21 +122,32 @@ void Api::federatePage(const http::Request& request, const AsyncResponseQueue::D
         return done(compressed(plainError(400, form.error().message)));
     const std::int64_t now = unixMilliseconds(services.host.clock().now());
     const OwnPage page = ownPage(request, services.options.traits());
-    auto federation = federate(form->all("match[]"),
-        {now, services.options.lookbackDelta, m_sources.state.externalLabels, page.escaping, services.semantics(),
-            services.options.traits().readsQuotedNames});
-    if (!federation)
-        return done(compressed(plainError(400, federation.error().message)));
-    const auto read = [&head = services.head, federation = std::move(*federation), compressed,
+    std::vector<std::vector<model::Matcher>> sets;
+    for (const std::string& selector : form->all("match[]")) {
+        auto matchers = promql::parseMetricSelector(selector, services.semantics());
+        if (!matchers)
+            return done(compressed(plainError(400, matchers.error().message)));
+        if (!matchers->empty()) // `{}` matches nothing here, as in the original
+            sets.push_back(std::move(*matchers));
+    }
+    const auto lookback = std::chrono::duration_cast<std::chrono::milliseconds>(services.options.lookbackDelta).count();
+    const FederationOptions options{
+        m_sources.state.externalLabels, page.escaping, services.options.traits().readsQuotedNames};
+    const auto read = [&head = services.head, sets, now, lookback, options, compressed,
                           type = page.contentType]() -> AsyncResponseQueue::PreparedResponse {
-        const auto page = federation(head);
-        const auto respond = [write = page.write, compressed, type] {
+        const auto selections = std::make_shared<std::vector<tsdb::Selection>>();
+        std::size_t series = 0;
+        for (const auto& matchers : sets) {
+            selections->push_back(head.select(matchers, now - lookback, now, tsdb::Want::Newest));
+            series += selections->back().size();
+        }
+        const auto respond = [selections, options, compressed, type] {
             http::Response response;
             response.headers.set("Content-Type", type);
-            response.body = write();
+            response.body = federationText(*selections, options);
             return compressed(std::move(response));
         };
-        return {.build = respond, .isSmall = page.series <= AsyncResponseQueue::smallResponseSeriesMax};
+        return {.build = respond, .isSmall = series <= AsyncResponseQueue::smallResponseSeriesMax};
     };
     m_longAnswers->enqueue(read, done, std::move(isWanted));
 }

@@ -7,6 +7,7 @@
 #include "prometheus/api/answer.h"
 
 #include <algorithm>
+#include <array>
 #include <charconv>
 #include <cmath>
 #include <limits>
@@ -124,6 +125,15 @@ std::optional<long long> goInteger(std::string_view text)
     long long number = 0;
     const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), number);
     return error == std::errc{} && end == text.data() + text.size() ? std::optional(number) : std::nullopt;
+}
+
+std::optional<bool> parseGoBoolean(std::string_view text)
+{
+    static constexpr std::array<std::string_view, 6> trueSpellings{"1", "t", "T", "TRUE", "true", "True"};
+    static constexpr std::array<std::string_view, 6> falseSpellings{"0", "f", "F", "FALSE", "false", "False"};
+    if (std::ranges::find(trueSpellings, text) != trueSpellings.end())
+        return true;
+    return std::ranges::find(falseSpellings, text) != falseSpellings.end() ? std::optional(false) : std::nullopt;
 }
 
 ApiParameters::ApiParameters(const http::Request& request, const Traits& traits) : m_traits(&traits)

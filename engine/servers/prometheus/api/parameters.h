@@ -48,6 +48,8 @@ Result<Duration> parseApiDuration(std::string_view text);
 
 /// strconv.Atoi; nothing for another text.
 std::optional<long long> goInteger(std::string_view text);
+/// Parses `text` like Go's strconv.ParseBool. Returns std::nullopt if it is invalid.
+std::optional<bool> parseGoBoolean(std::string_view text);
 
 /// The parameters of a request: of its form body, then of its URL, then of a multipart body.
 class ApiParameters {

@@ -89,21 +89,6 @@ std::string withTruncation(std::string fields)
     return fields.insert(warnings.size(), R"("results truncated due to limit",)");
 }
 
-const char* documentedName(promql::ValueType type)
-{
-    switch (type) {
-    case promql::ValueType::Matrix:
-        return "range vector";
-    case promql::ValueType::String:
-        return "string";
-    case promql::ValueType::Vector:
-        return "instant vector";
-    case promql::ValueType::Scalar:
-        break;
-    }
-    return "scalar";
-}
-
 void collectSelectors(const promql::Expr& expr, std::vector<std::vector<model::Matcher>>& sets)
 {
     if (const auto* selector = expr.as<promql::VectorSelector>())
@@ -172,7 +157,7 @@ std::expected<QueryPlan, ApiError> Api::planRange(const ApiParameters& parameter
         return wrong(expr.error().message);
     const promql::ValueType type = promql::valueType(**expr);
     if (type != promql::ValueType::Scalar && type != promql::ValueType::Vector)
-        return wrong(std::string("invalid expression type \"") + documentedName(type)
+        return wrong("invalid expression type \"" + std::string(promql::documentedType(type))
             + "\" for range query, must be Scalar or instant Vector");
     const std::int64_t stepMs = *step / std::chrono::milliseconds{1};
     if (stepMs == 0) // the original's step has no milliseconds either, and it divides by them

@@ -226,7 +226,6 @@ void QueryRunner::observe(
 {
     if (m_services.queryLog)
         m_services.queryLog->write(asked, statistics, error);
-    const auto seconds = [](Duration d) { return std::chrono::duration<double>(d).count(); };
     m_metrics->inner.observe(seconds(statistics.timings.innerEval));
     m_metrics->preparation.observe(seconds(statistics.timings.queryPreparation));
     m_metrics->queue.observe(seconds(statistics.timings.execQueue));

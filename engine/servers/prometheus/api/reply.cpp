@@ -2,22 +2,15 @@
 
 #include "base/compression.h"
 #include "base/html.h"
+#include "base/text.h"
 
 namespace halab::prometheus {
 
 std::string acceptedCoding(const std::string& acceptEncoding)
 {
-    for (std::string_view rest = acceptEncoding; !rest.empty();) {
-        const auto comma = std::min(rest.find(','), rest.size());
-        std::string_view coding = rest.substr(0, comma);
-        rest.remove_prefix(std::min(comma + 1, rest.size()));
-        while (!coding.empty() && (coding.front() == ' ' || coding.front() == '\t'))
-            coding.remove_prefix(1);
-        while (!coding.empty() && (coding.back() == ' ' || coding.back() == '\t'))
-            coding.remove_suffix(1);
-        if (coding == "gzip" || coding == "deflate")
+    for (const std::string& item : splitAt(acceptEncoding, ','))
+        if (const auto coding = trimmed(item); coding == "gzip" || coding == "deflate")
             return std::string(coding);
-    }
     return {};
 }
 

@@ -83,40 +83,50 @@ void Api::send(const std::string& handler, Duration asked, const http::Responder
     to.send(std::move(response));
 }
 
-void Api::api(const char* method, const char* path, Method handler)
+void Api::whenReady(const char* method, const std::string& route, Handler handler)
 {
-    const std::string route = apiRoot + std::string(path);
     declare(route);
     m_router.on(method, m_sources.state.routePrefix + route,
-        [this, route, handler](
+        [this, route, handler = std::move(handler)](
             const http::Request& request, const http::PathParameters& path, const http::Responder& responder) {
             const Duration asked = m_sources.services.host.clock().elapsed();
             if (!m_sources.state.isReady)
                 return send(route, asked, responder, notReady());
+            handler(request, path, responder, [this, route, asked, responder](http::Response response) {
+                send(route, asked, responder, std::move(response));
+            });
+        });
+}
+
+Api::Done Api::withAllowedOrigin(const http::Request& request, Done done) const
+{
+    http::Response form; // the headers that the question decides
+    m_origins.allow(request, form);
+    return [done = std::move(done), headers = form.headers](http::Response response) {
+        for (const auto& [name, value] : headers.all())
+            response.headers.set(name, value);
+        done(std::move(response));
+    };
+}
+
+void Api::api(const char* method, const char* path, Method handler)
+{
+    whenReady(method, apiRoot + std::string(path),
+        [this, handler](const http::Request& request, const http::PathParameters& path, const http::Responder&,
+            const Done& done) {
             http::Response response = apiResponse((this->*handler)(parametersOf(request), path));
             compress(response, acceptedCoding(request.headers.value("Accept-Encoding")));
             m_origins.allow(request, response);
-            send(route, asked, responder, std::move(response));
+            done(std::move(response));
         });
 }
 
 void Api::queries(const char* method, const char* path, Plan plan)
 {
-    const std::string route = apiRoot + std::string(path);
-    declare(route);
-    m_router.on(method, m_sources.state.routePrefix + route,
-        [this, route, plan](
-            const http::Request& request, const http::PathParameters&, const http::Responder& responder) {
-            const Duration asked = m_sources.services.host.clock().elapsed();
-            if (!m_sources.state.isReady)
-                return send(route, asked, responder, notReady());
-            http::Response form; // the headers that the question decides
-            m_origins.allow(request, form);
-            const auto done = [this, route, asked, responder, headers = form.headers](http::Response response) {
-                for (const auto& [name, value] : headers.all())
-                    response.headers.set(name, value);
-                send(route, asked, responder, std::move(response));
-            };
+    whenReady(method, apiRoot + std::string(path),
+        [this, plan](const http::Request& request, const http::PathParameters&,
+            const http::Responder& responder, const Done& reply) {
+            const Done done = withAllowedOrigin(request, reply);
             const ApiParameters parameters = parametersOf(request);
             auto planned = (this->*plan)(parameters);
             if (!planned) {
@@ -132,21 +142,10 @@ void Api::queries(const char* method, const char* path, Plan plan)
 
 void Api::longs(const char* method, const char* path, Long handler)
 {
-    const std::string route = apiRoot + std::string(path);
-    declare(route);
-    m_router.on(method, m_sources.state.routePrefix + route,
-        [this, route, handler](
-            const http::Request& request, const http::PathParameters&, const http::Responder& responder) {
-            const Duration asked = m_sources.services.host.clock().elapsed();
-            if (!m_sources.state.isReady)
-                return send(route, asked, responder, notReady());
-            http::Response form; // the headers that the question decides
-            m_origins.allow(request, form);
-            const auto done = [this, route, asked, responder, headers = form.headers](http::Response response) {
-                for (const auto& [name, value] : headers.all())
-                    response.headers.set(name, value);
-                send(route, asked, responder, std::move(response));
-            };
+    whenReady(method, apiRoot + std::string(path),
+        [this, handler](const http::Request& request, const http::PathParameters&,
+            const http::Responder& responder, const Done& reply) {
+            const Done done = withAllowedOrigin(request, reply);
             const auto coding = acceptedCoding(request.headers.value("Accept-Encoding"));
             const auto respond = [coding](const ApiResult& result) {
                 http::Response response = apiResponse(result);
@@ -172,33 +171,22 @@ void Api::installFederation()
         "Total number of errors that occurred while sending federation responses.");
     metrics.counter("prometheus_web_federation_warnings_total",
         "Total number of warnings that occurred while sending federation responses.");
-    const char* path = "/federate";
-    declare(path);
-    m_router.on("GET", m_sources.state.routePrefix + path,
-        [this, path](const http::Request& request, const http::PathParameters&, const http::Responder& responder) {
-            const Duration asked = m_sources.services.host.clock().elapsed();
-            const auto done = [this, path, asked, responder](
-                                  http::Response response) { send(path, asked, responder, std::move(response)); };
-            if (!m_sources.state.isReady)
-                return done(notReady());
+    whenReady("GET", "/federate",
+        [this](const http::Request& request, const http::PathParameters&,
+            const http::Responder& responder, const Done& done) {
             federatePage(request, done, [responder] { return responder.isOpen(); });
         });
 }
 
 void Api::installRead()
 {
-    const std::string route = apiRoot + std::string("/read");
-    declare(route);
-    m_router.on("POST", m_sources.state.routePrefix + route,
-        [this, route](const http::Request& request, const http::PathParameters&, const http::Responder& responder) {
-            const Duration asked = m_sources.services.host.clock().elapsed();
-            const auto done = [this, route, asked, responder](http::Response response) {
+    whenReady("POST", apiRoot + std::string("/read"),
+        [this](const http::Request& request, const http::PathParameters&,
+            const http::Responder&, const Done& done) {
+            m_reads->handle(request, m_sources.state.externalLabels, [done](http::Response response) {
                 response.compression = http::Compression::Never;
-                send(route, asked, responder, std::move(response));
-            };
-            if (!m_sources.state.isReady)
-                return done(notReady());
-            m_reads->handle(request, m_sources.state.externalLabels, done);
+                done(std::move(response));
+            });
         });
 }
 

@@ -8,7 +8,6 @@
 #include "promql/parser.h"
 
 #include <algorithm>
-#include <array>
 #include <optional>
 
 namespace halab::prometheus {
@@ -105,16 +104,6 @@ private:
         return wanted.empty() || std::ranges::find(wanted, name) != wanted.end();
     }
 };
-
-/// Parses `text` like Go's strconv.ParseBool. Returns std::nullopt if it is invalid.
-std::optional<bool> parseGoBoolean(std::string_view text)
-{
-    static constexpr std::array<std::string_view, 6> trueSpellings{"1", "t", "T", "TRUE", "true", "True"};
-    static constexpr std::array<std::string_view, 6> falseSpellings{"0", "f", "F", "FALSE", "false", "False"};
-    if (std::ranges::find(trueSpellings, text) != trueSpellings.end())
-        return true;
-    return std::ranges::find(falseSpellings, text) != falseSpellings.end() ? std::optional(false) : std::nullopt;
-}
 
 std::expected<RuleFilter, ApiError> parseRuleFilter(
     const ApiParameters& parameters, const Traits& traits, const promql::Semantics& semantics)
@@ -241,10 +230,8 @@ ApiResult Api::alerts(const ApiParameters&, const http::PathParameters&) const
 {
     json::Writer out;
     out.beginObject().key("alerts").beginArray();
-    for (const RuleGroup* group : m_sources.rules.groups())
-        for (const auto& rule : group->rules())
-            if (const auto* alerting = dynamic_cast<const AlertingRule*>(rule.get()))
-                writeAlerts(out, *alerting);
+    for (const AlertingRule* rule : m_sources.rules.alertingRules())
+        writeAlerts(out, *rule);
     out.endArray().endObject();
     return out.take();
 }

@@ -1,9 +1,22 @@
 #include "prometheus/remote/metadata_sender.h"
 
+#include "prometheus/scrape/pool.h"
+
 #include <algorithm>
+#include <set>
 #include <span>
 
 namespace halab::prometheus {
+
+std::vector<OutgoingMetadata> collectScrapedMetadata(const ScrapeManager& scrapes)
+{
+    std::set<OutgoingMetadata> entries;
+    for (const auto& [job, pool] : scrapes.pools())
+        for (const auto* loop : pool->activeLoops())
+            for (const auto& [family, metadata] : loop->cache()->metadata())
+                entries.insert({family, metadata});
+    return {entries.begin(), entries.end()};
+}
 
 MetadataSender::MetadataSender(const WriteRoute& route, WriteMetrics& metrics, const MetadataProvider& provider)
     : m_route(route)

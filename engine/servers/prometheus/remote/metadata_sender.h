@@ -13,6 +13,11 @@
 
 namespace halab::prometheus {
 
+class ScrapeManager;
+
+/// Returns the metric metadata of all active scrape targets, sorted and without duplicates.
+std::vector<OutgoingMetadata> collectScrapedMetadata(const ScrapeManager& scrapes);
+
 class MetadataSender {
 public:
     /// Returns the current metadata, sorted and without duplicates.

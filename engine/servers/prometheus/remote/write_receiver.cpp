@@ -35,13 +35,9 @@ constexpr char histogramText[] = "native histograms are disabled";
 
 http::Response writeAnswer(int status, std::string_view text)
 {
-    http::Response response;
-    response.status = status;
     if (status == 204)
-        return response;
-    response.headers = {{"Content-Type", "text/plain; charset=utf-8"}, {"X-Content-Type-Options", "nosniff"}};
-    response.body = std::string(text) + "\n";
-    return response;
+        return {.status = status, .headers = {}, .body = {}};
+    return http::plainErrorResponse(status, std::string(text) + "\n");
 }
 
 std::span<const RemoteLabel> sliceOf(const std::vector<RemoteLabel>& labels, RemoteSlice slice)

@@ -248,6 +248,16 @@ std::vector<const RuleGroup*> RuleManager::groups() const
     return groups;
 }
 
+std::vector<AlertingRule*> RuleManager::alertingRules() const
+{
+    std::vector<AlertingRule*> out;
+    for (const auto& [key, group] : m_groups)
+        for (const auto& rule : group->rules())
+            if (auto* alerting = dynamic_cast<AlertingRule*>(rule.get()))
+                out.push_back(alerting);
+    return out;
+}
+
 void RuleManager::retire(std::unique_ptr<RuleGroup> group)
 {
     RuleGroup* const which = group.get();

@@ -88,6 +88,8 @@ public:
 
     /// Sorted by file, then name.
     std::vector<const RuleGroup*> groups() const;
+    /// In the order of groups().
+    std::vector<AlertingRule*> alertingRules() const;
 
 private:
     using Key = std::pair<std::string, std::string>; ///< file and name
