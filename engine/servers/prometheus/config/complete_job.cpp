@@ -2,6 +2,7 @@
 // Source: config/config.go, ScrapeConfig.Validate.
 
 #include "base/gotext.h"
+#include "base/text.h"
 #include "prometheus/config/config_keys.h"
 
 #include <algorithm>
@@ -23,13 +24,7 @@ std::span<const std::string_view> supportedProtocols(const Traits& traits)
     return std::span(knownProtocols).first(traits.isAtLeast(v3_0) ? 5 : 4);
 }
 
-template <class Texts> std::string formatAsGoSlice(const Texts& texts)
-{
-    std::string out;
-    for (const auto& text : texts)
-        (out += out.empty() ? "" : " ") += text;
-    return "[" + out + "]";
-}
+template <class Texts> std::string formatAsGoSlice(const Texts& texts) { return "[" + joined(texts, " ") + "]"; }
 
 std::string validateProtocol(const std::string& protocol, const Traits& traits)
 {

@@ -34,41 +34,8 @@ BlockError finalizeGlobalConfig(GlobalConfig& global, const Traits& traits)
     return checkProtocols(global.formats.protocols, traits, "global config");
 }
 
-/// Some YAML blocks have no struct of their own, and store their values directly in Config. These wrappers give each
-/// such block its own keysOf() overload.
-struct AlertingBlock {
-    Config& config;
-};
-struct StorageBlock {
-    Config& config;
-};
-struct TsdbBlock {
-    Config& config;
-};
-struct ExemplarsBlock {
-    Config& config;
-};
-
-/// Returns the descriptor of a nested prometheus.yml block, such as `alerting`, whose values are stored directly in
-/// `config`. `Part` is a wrapper around `config` that selects the block's keysOf() overload.
-template <class Part>
-ConfigVisitor::Block flattenedConfigBlock(
-    Config& config, const char* type, bool isPresent, const std::function<void()>& clear,
-    const std::function<bool(bool)>& create = [](bool) { return false; })
+void visitAlertingKeys(ConfigVisitor& keys, Config& config)
 {
-    return {.goType = type,
-        .isPresent = isPresent,
-        .clear = clear,
-        .create = create,
-        .visitKeys = [&config](ConfigVisitor& keys) {
-            Part part{config};
-            keysOf(keys, part);
-        }};
-}
-
-void keysOf(ConfigVisitor& keys, AlertingBlock& alerting)
-{
-    Config& config = alerting.config;
     keys.relabelConfigs("alert_relabel_configs", config.alertRelabelConfigs, "empty or null alert relabeling rule");
     // Prometheus crashes on a null element.
     keys.list("alertmanagers",
@@ -76,11 +43,7 @@ void keysOf(ConfigVisitor& keys, AlertingBlock& alerting)
         config.alertmanagers);
 }
 
-struct ChunkEncodingBlock {
-    Config& config;
-};
-
-void keysOf(ConfigVisitor& keys, ChunkEncodingBlock&)
+void visitChunkEncodingKeys(ConfigVisitor& keys)
 {
     std::string& floats = keys.scratchValue();
     keys.text("floats", floats);
@@ -92,29 +55,22 @@ void keysOf(ConfigVisitor& keys, ChunkEncodingBlock&)
     });
 }
 
-void keysOf(ConfigVisitor& keys, TsdbBlock& tsdb)
+void visitTsdbKeys(ConfigVisitor& keys, Config& config)
 {
     // Prometheus prints the window a second time, in milliseconds.
-    auto& window = tsdb.config.outOfOrderTimeWindow;
+    auto& window = config.outOfOrderTimeWindow;
     const auto milliseconds = std::chrono::duration_cast<std::chrono::milliseconds>(window).count();
     keys.integer(ConfigKey("outofordertimewindow").alwaysPrinted(), keys.scratchValue(milliseconds));
     keys.duration("out_of_order_time_window", window);
     // These two keys tune Prometheus' storage format, so they have no effect on ours.
-    keys.number(
-        ConfigKey("stale_series_compaction_threshold").addedIn(310).ignored(), tsdb.config.staleSeriesThreshold);
+    keys.number(ConfigKey("stale_series_compaction_threshold").addedIn(310).ignored(), config.staleSeriesThreshold);
     keys.visitBlock(ConfigKey("chunk_encoding").addedIn(313).ignored(),
-        flattenedConfigBlock<ChunkEncodingBlock>(tsdb.config, "config.ChunkEncodingConfig", false, [] {}));
-    keys.block(ConfigKey("retention").addedIn(308), "config.plain", tsdb.config.retention);
+        {.goType = "config.ChunkEncodingConfig", .isPresent = false, .visitKeys = visitChunkEncodingKeys});
+    keys.block(ConfigKey("retention").addedIn(308), "config.plain", config.retention);
 }
 
-void keysOf(ConfigVisitor& keys, ExemplarsBlock& exemplars)
+void visitStorageKeys(ConfigVisitor& keys, Config& config)
 {
-    keys.integer("max_exemplars", *exemplars.config.maxExemplars);
-}
-
-void keysOf(ConfigVisitor& keys, StorageBlock& storage)
-{
-    Config& config = storage.config;
     auto& exemplars = config.maxExemplars;
     const auto resetTsdb = [&config](bool isPresent) {
         config.outOfOrderTimeWindow = {};
@@ -126,13 +82,17 @@ void keysOf(ConfigVisitor& keys, StorageBlock& storage)
         return false;
     };
     keys.visitBlock("tsdb",
-        flattenedConfigBlock<TsdbBlock>(
-            config, "config.plain", config.namesTsdb, [resetTsdb] { resetTsdb(false); },
-            [resetTsdb](bool) { return resetTsdb(true); }));
+        {.goType = "config.plain",
+            .isPresent = config.namesTsdb,
+            .clear = [resetTsdb] { resetTsdb(false); },
+            .create = [resetTsdb](bool) { return resetTsdb(true); },
+            .visitKeys = [&config](ConfigVisitor& inner) { visitTsdbKeys(inner, config); }});
     keys.visitBlock("exemplars",
-        flattenedConfigBlock<ExemplarsBlock>(
-            config, "config.ExemplarsConfig", exemplars.has_value(), [&exemplars] { exemplars.reset(); },
-            makeExemplars));
+        {.goType = "config.ExemplarsConfig",
+            .isPresent = exemplars.has_value(),
+            .clear = [&exemplars] { exemplars.reset(); },
+            .create = makeExemplars,
+            .visitKeys = [&exemplars](ConfigVisitor& inner) { inner.integer("max_exemplars", *exemplars); }});
 }
 
 /// Rejects a pattern that has wildcards outside its last path component.
@@ -244,11 +204,15 @@ void keysOf(ConfigVisitor& keys, Config& config)
         config.alertmanagers.clear();
     };
     keys.visitBlock("alerting",
-        flattenedConfigBlock<AlertingBlock>(config, "config.plain",
-            !config.alertRelabelConfigs.empty() || !config.alertmanagers.empty(), clearAlerting, [clearAlerting](bool) {
-                clearAlerting();
-                return true;
-            }));
+        {.goType = "config.plain",
+            .isPresent = !config.alertRelabelConfigs.empty() || !config.alertmanagers.empty(),
+            .clear = clearAlerting,
+            .create =
+                [clearAlerting](bool) {
+                    clearAlerting();
+                    return true;
+                },
+            .visitKeys = [&config](ConfigVisitor& inner) { visitAlertingKeys(inner, config); }});
     keys.paths("rule_files", config.ruleFiles);
     keys.paths(ConfigKey("scrape_config_files").addedIn(243), config.scrapeConfigFiles);
     visitScrapeConfigsKey(keys, config.scrapeConfigs);
@@ -259,8 +223,10 @@ void keysOf(ConfigVisitor& keys, Config& config)
         config.maxExemplars.reset();
     };
     keys.visitBlock("storage",
-        flattenedConfigBlock<StorageBlock>(
-            config, "config.StorageConfig", config.namesTsdb || config.maxExemplars.has_value(), clearStorage));
+        {.goType = "config.StorageConfig",
+            .isPresent = config.namesTsdb || config.maxExemplars.has_value(),
+            .clear = clearStorage,
+            .visitKeys = [&config](ConfigVisitor& inner) { visitStorageKeys(inner, config); }});
     keys.block(ConfigKey("tracing").ignored(), "config.plain", config.tracing);
     keys.list("remote_write",
         {"[]*config.RemoteWriteConfig", "config.plain", "empty or null remote write config section"},

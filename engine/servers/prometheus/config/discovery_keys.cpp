@@ -125,44 +125,18 @@ BlockError checkKubernetes(const KubernetesDiscovery& discovery)
     return checkKubernetesSelectors(discovery);
 }
 
-/// Some YAML blocks have no struct of their own, and store their values directly in KubernetesDiscovery. These wrappers
-/// give each such block its own keysOf() overload.
-struct NamespacesBlock {
-    KubernetesDiscovery& discovery;
-};
-struct AttachMetadataBlock {
-    KubernetesDiscovery& discovery;
-};
-
-void keysOf(ConfigVisitor& keys, NamespacesBlock& namespaces)
+void visitNamespacesKeys(ConfigVisitor& keys, KubernetesDiscovery& discovery)
 {
-    keys.boolean(ConfigKey("own_namespace").alwaysPrinted(), namespaces.discovery.ownNamespace);
-    keys.stringList(ConfigKey("names").alwaysPrinted(), namespaces.discovery.namespaces);
+    keys.boolean(ConfigKey("own_namespace").alwaysPrinted(), discovery.ownNamespace);
+    keys.stringList(ConfigKey("names").alwaysPrinted(), discovery.namespaces);
 }
 
-void keysOf(ConfigVisitor& keys, AttachMetadataBlock& attached)
+void visitAttachMetadataKeys(ConfigVisitor& keys, KubernetesDiscovery& discovery)
 {
-    keys.boolean(ConfigKey("node").alwaysPrinted(), attached.discovery.attachNode);
-    keys.boolean(ConfigKey("namespace").addedIn(306).alwaysPrinted(), attached.discovery.attachNamespace);
+    keys.boolean(ConfigKey("node").alwaysPrinted(), discovery.attachNode);
+    keys.boolean(ConfigKey("namespace").addedIn(306).alwaysPrinted(), discovery.attachNamespace);
     for (const char* name : {"deployment", "job", "cronjob"})
         keys.ignoredBoolean(ConfigKey(name).addedIn(311));
-}
-
-/// Returns the descriptor of a nested YAML mapping in kubernetes_sd_configs. The mapping's values are stored directly
-/// in `discovery`, not in a nested struct. `Part` wraps `discovery` and selects the keysOf() overload that visits the
-/// mapping's keys.
-template <class Part>
-ConfigVisitor::Block flattenedKubernetesBlock(KubernetesDiscovery& discovery, const char* type, bool isPresent)
-{
-    return {.goType = type,
-        .isPresent = isPresent,
-        .clear = [] {},
-        .create = [](bool) { return false; },
-        .visitKeys =
-            [&discovery](ConfigVisitor& keys) {
-                Part part{discovery};
-                keysOf(keys, part);
-            }};
 }
 
 } // namespace
@@ -238,12 +212,14 @@ void keysOf(ConfigVisitor& keys, KubernetesDiscovery& discovery)
     keys.path(ConfigKey("kubeconfig_file").alwaysPrinted(), discovery.kubeconfigFile);
     visitClientKeys(keys, discovery.client);
     keys.visitBlock("namespaces",
-        flattenedKubernetesBlock<NamespacesBlock>(
-            discovery, "kubernetes.plain", discovery.ownNamespace || !discovery.namespaces.empty()));
+        {.goType = "kubernetes.plain",
+            .isPresent = discovery.ownNamespace || !discovery.namespaces.empty(),
+            .visitKeys = [&discovery](ConfigVisitor& inner) { visitNamespacesKeys(inner, discovery); }});
     keys.list("selectors", {"[]kubernetes.SelectorConfig", "kubernetes.SelectorConfig", ""}, discovery.selectors);
     keys.visitBlock("attach_metadata",
-        flattenedKubernetesBlock<AttachMetadataBlock>(
-            discovery, "kubernetes.AttachMetadataConfig", discovery.attachNode || discovery.attachNamespace));
+        {.goType = "kubernetes.AttachMetadataConfig",
+            .isPresent = discovery.attachNode || discovery.attachNamespace,
+            .visitKeys = [&discovery](ConfigVisitor& inner) { visitAttachMetadataKeys(inner, discovery); }});
     keys.addValidator([&discovery] { return checkKubernetes(discovery); });
 }
 

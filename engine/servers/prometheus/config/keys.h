@@ -182,10 +182,10 @@ public:
     struct Block {
         const char* goType;
         bool isPresent;
-        std::function<void()> clear;
+        std::function<void()> clear = [] {};
         /// Creates the value if it is missing. If `reset` is true, also replaces an existing value with a default one.
         /// Returns true if the value is new.
-        std::function<bool(bool reset)> create;
+        std::function<bool(bool reset)> create = [](bool) { return false; };
         std::function<void(ConfigVisitor&)> visitKeys;
     };
     virtual void visitBlock(const ConfigKey&, const Block& block)

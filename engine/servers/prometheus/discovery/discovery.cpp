@@ -3,6 +3,7 @@
 #include "base/text.h"
 #include "base/url_text.h"
 #include "host/vocabulary.h"
+#include "prometheus/discovery/target_list.h"
 
 #include <algorithm>
 
@@ -43,14 +44,6 @@ std::vector<std::string> addressDifference(
     std::vector<std::string> out;
     std::ranges::set_difference(addresses, excluded, std::back_inserter(out));
     return out;
-}
-
-std::size_t countTargets(const std::vector<TargetGroup>& groups)
-{
-    std::size_t count = 0;
-    for (const TargetGroup& group : groups)
-        count += group.targets.size();
-    return count;
 }
 
 /// Formats the targets as "a:80, b:80 and 12 more".

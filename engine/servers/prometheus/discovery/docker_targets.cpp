@@ -1,6 +1,7 @@
 #include "prometheus/discovery/docker_targets.h"
 
 #include "host/address.h"
+#include "prometheus/discovery/kubernetes/pods.h"
 #include "prometheus/discovery/names.h"
 
 #include <map>
@@ -23,13 +24,6 @@ void addPrefixedLabels(const json::Value& texts, std::string_view prefix, Docker
 }
 
 std::string boolText(const json::Value& value) { return value.boolOr(false) ? "true" : "false"; }
-
-std::uint16_t portOrZero(const json::Value& value)
-{
-    constexpr double portMax = 65535;
-    const double number = value.numberOr(0);
-    return number > 0 && number <= portMax ? static_cast<std::uint16_t>(number) : 0;
-}
 
 /// Returns the labels of each network, by network ID.
 std::map<std::string, DockerLabels> networkLabels(const json::Value& networks)
@@ -130,12 +124,13 @@ private:
                 continue;
             hasPort = true;
             DockerLabels targetLabels = labels;
-            targetLabels.emplace_back(dockerLabelName("port_private"), std::to_string(portOrZero(port["PrivatePort"])));
-            if (const auto published = portOrZero(port["PublicPort"]); published > 0) {
+            targetLabels.emplace_back(
+                dockerLabelName("port_private"), std::to_string(kubernetes::toPortNumber(port["PrivatePort"])));
+            if (const auto published = kubernetes::toPortNumber(port["PublicPort"]); published > 0) {
                 targetLabels.emplace_back(dockerLabelName("port_public"), std::to_string(published));
                 targetLabels.emplace_back(dockerLabelName("port_public_ip"), port["IP"].text());
             }
-            addTarget(Endpoint{ip, portOrZero(port["PrivatePort"])}.toString(), std::move(targetLabels));
+            addTarget(Endpoint{ip, kubernetes::toPortNumber(port["PrivatePort"])}.toString(), std::move(targetLabels));
         }
         if (hasPort)
             return;

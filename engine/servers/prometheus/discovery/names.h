@@ -1,5 +1,7 @@
 #pragma once
 
+#include "base/ascii.h"
+
 // Converts discovered names into label names.
 
 #include <string>
@@ -12,11 +14,9 @@ namespace halab::prometheus {
 inline std::string sanitizeLabelName(std::string_view text)
 {
     std::string out(text);
-    for (char& c : out) {
-        const bool isValid = (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9') || c == '_';
-        if (!isValid)
+    for (char& c : out)
+        if (!isAsciiWordCharacter(c))
             c = '_';
-    }
     return out;
 }
 

@@ -10,36 +10,6 @@
 
 namespace halab::prometheus {
 
-namespace {
-
-/// A visitor of SourceConfig that creates the matching source.
-class SourceFactory {
-public:
-    explicit SourceFactory(TargetSourceContext context)
-        : m_context(std::move(context))
-    {
-    }
-
-    std::unique_ptr<TargetSource> operator()(const FileDiscovery& files) { return make<FileSource>(files); }
-    std::unique_ptr<TargetSource> operator()(const DnsDiscovery& names) { return make<DnsSource>(names); }
-    std::unique_ptr<TargetSource> operator()(const HttpDiscovery& server) { return make<HttpSource>(server); }
-    std::unique_ptr<TargetSource> operator()(const DockerDiscovery& daemon) { return make<DockerSource>(daemon); }
-    std::unique_ptr<TargetSource> operator()(const KubernetesDiscovery& cluster)
-    {
-        return make<KubernetesSource>(cluster);
-    }
-
-private:
-    template <class Source, class Config> std::unique_ptr<TargetSource> make(const Config& config)
-    {
-        return std::make_unique<Source>(config, std::move(m_context));
-    }
-
-    TargetSourceContext m_context;
-};
-
-} // namespace
-
 void TargetSource::log(std::string_view level, std::string_view message, Fields fields) const
 {
     Fields allFields{{"discovery", m_mechanism}, {"config", m_context.jobName}};
@@ -93,7 +63,15 @@ void RefreshingSource::failRefresh(const std::string& origin, const std::string&
 
 std::unique_ptr<TargetSource> makeSource(const SourceConfig& config, TargetSourceContext context)
 {
-    return std::visit(SourceFactory{std::move(context)}, config);
+    if (const auto* files = std::get_if<FileDiscovery>(&config))
+        return std::make_unique<FileSource>(*files, std::move(context));
+    if (const auto* names = std::get_if<DnsDiscovery>(&config))
+        return std::make_unique<DnsSource>(*names, std::move(context));
+    if (const auto* server = std::get_if<HttpDiscovery>(&config))
+        return std::make_unique<HttpSource>(*server, std::move(context));
+    if (const auto* daemon = std::get_if<DockerDiscovery>(&config))
+        return std::make_unique<DockerSource>(*daemon, std::move(context));
+    return std::make_unique<KubernetesSource>(std::get<KubernetesDiscovery>(config), std::move(context));
 }
 
 std::string_view configKeyName(const SourceConfig& config)

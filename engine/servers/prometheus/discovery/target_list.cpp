@@ -118,9 +118,7 @@ TargetGroup parseYamlGroup(
 
 Status checkTargetLimit(const std::vector<TargetGroup>& groups)
 {
-    std::size_t count = 0;
-    for (const TargetGroup& group : groups)
-        count += group.targets.size();
+    const std::size_t count = countTargets(groups);
     if (count <= sourceTargetsMax)
         return {};
     return fail(ErrorKind::Limit,
@@ -169,6 +167,14 @@ Result<std::vector<TargetGroup>> readYamlTargets(std::string_view text, const st
         return std::unexpected(errors.asError());
     HALAB_TRY(checkTargetLimit(groups));
     return groups;
+}
+
+std::size_t countTargets(const std::vector<TargetGroup>& groups)
+{
+    std::size_t count = 0;
+    for (const TargetGroup& group : groups)
+        count += group.targets.size();
+    return count;
 }
 
 void setLabelOnGroups(std::vector<TargetGroup>& groups, std::string_view name, std::string_view value)

@@ -19,6 +19,8 @@ inline constexpr std::size_t sourceTargetsMax = 100'000; ///< Maximum number of 
 Result<std::vector<TargetGroup>> readJsonTargets(std::string_view text, bool allowsUtf8);
 Result<std::vector<TargetGroup>> readYamlTargets(std::string_view text, const std::string& file, bool allowsUtf8);
 
+std::size_t countTargets(const std::vector<TargetGroup>& groups);
+
 /// Sets a label on every group, replacing any existing value.
 void setLabelOnGroups(std::vector<TargetGroup>& groups, std::string_view name, std::string_view value);
 

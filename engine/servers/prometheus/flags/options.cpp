@@ -1,5 +1,6 @@
 #include "prometheus/flags/options.h"
 
+#include "base/text.h"
 #include "prometheus/flags/release_flags.h"
 
 #include <algorithm>
@@ -104,13 +105,10 @@ void bindFeatures(Flags& flags, Options& options)
 std::vector<std::string> Options::featureNames() const
 {
     std::vector<std::string> names;
-    for (std::string_view list : features)
-        while (!list.empty()) {
-            const auto comma = std::min(list.find(','), list.size());
-            if (comma > 0)
-                names.emplace_back(list.substr(0, comma));
-            list.remove_prefix(std::min(comma + 1, list.size()));
-        }
+    for (const std::string& list : features)
+        for (std::string& name : splitAt(list, ','))
+            if (!name.empty())
+                names.push_back(std::move(name));
     return names;
 }
 

@@ -3,6 +3,7 @@
 #include "base/gotext.h"
 #include "base/hash.h"
 #include "base/letters.h"
+#include "base/text.h"
 
 #include <algorithm>
 #include <array>
@@ -55,13 +56,7 @@ std::uint64_t relabelHash(std::string_view text)
 
 std::string joinSources(const model::Labels& labels, const RelabelConfig& config)
 {
-    std::string joined;
-    for (std::size_t i = 0; i < config.sourceLabels.size(); ++i) {
-        if (i > 0)
-            joined += config.separator;
-        joined += labels.get(config.sourceLabels[i]);
-    }
-    return joined;
+    return joined(config.sourceLabels, config.separator, [&](const std::string& name) { return labels.get(name); });
 }
 
 void replaceLabel(model::Labels& labels, const RelabelConfig& config, const std::string& value)

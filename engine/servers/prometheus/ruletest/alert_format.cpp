@@ -85,12 +85,8 @@ std::string formatUnpairedAlert(std::string_view colour, const RuleTestAlert& al
 
 std::string indentAfterNewlines(std::string_view lines, std::string_view indent)
 {
-    std::string out;
-    for (const char c : lines) {
-        out += c;
-        if (c == '\n')
-            out += indent;
-    }
+    std::string out(lines);
+    replaceAll(out, "\n", "\n" + std::string(indent));
     return out;
 }
 

@@ -1,6 +1,7 @@
 #include "prometheus/ruletest/lazy_input.h"
 
 #include "base/gotext.h"
+#include "base/text.h"
 #include "promql/native/read_adjustments.h"
 #include "promql/series_description.h"
 
@@ -17,14 +18,11 @@ std::vector<std::string> scriptLines(const RuleTestGroup& group)
     for (const auto& input : group.input)
         text += input.series + " " + input.values + "\n";
     std::vector<std::string> lines;
-    for (std::size_t begin = 0; begin < text.size();) {
-        const auto end = text.find('\n', begin);
-        auto line = text.substr(begin, end - begin);
-        begin = end + 1;
-        const auto first = line.find_first_not_of(" \t\r\v\f");
-        if (first == std::string::npos || line[first] == '#')
+    for (const auto& written : splitAt(text, '\n')) {
+        auto line = trimSpace(written);
+        if (line.empty() || line.starts_with('#'))
             break;
-        lines.push_back(line.substr(first, line.find_last_not_of(" \t\r\v\f") + 1 - first));
+        lines.push_back(std::move(line));
     }
     return lines;
 }

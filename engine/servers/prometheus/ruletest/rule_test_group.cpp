@@ -22,13 +22,7 @@ namespace {
 constexpr std::size_t testSamplesMax = 10'000;
 const Time epoch{};
 
-LabelPairs pairsOf(const model::Labels& labels)
-{
-    LabelPairs out;
-    for (const auto& [name, value] : labels)
-        out.emplace_back(std::string(name), std::string(value));
-    return out;
-}
+LabelPairs pairsOf(const model::Labels& labels) { return {labels.begin(), labels.end()}; }
 
 /// Equal, or two numbers with none between them: sums of rates are often off by that.
 bool areClose(double a, double b)

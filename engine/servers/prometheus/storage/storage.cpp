@@ -80,7 +80,7 @@ Status Storage::lock()
 {
     if (!m_options.useLockfile)
         return {};
-    const auto path = m_options.path + (m_options.path.ends_with('/') ? "lock" : "/lock");
+    const auto path = within("lock");
     const bool wasThere = m_host.disk().exists(path);
     if (wasThere)
         m_host.trace().log(
@@ -275,7 +275,7 @@ void Storage::close()
     m_isOpen = false;
     if (m_lock) {
         m_lock.reset();
-        (void)m_host.disk().remove(m_options.path + (m_options.path.ends_with('/') ? "lock" : "/lock"));
+        (void)m_host.disk().remove(within("lock"));
     }
 }
 

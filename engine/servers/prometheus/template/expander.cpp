@@ -31,14 +31,6 @@ const gotemplate::Type& alertDataType(const Traits& release)
     return release.isAtLeast(v2_53) ? anything : number;
 }
 
-gotemplate::Value labelMap(const model::Labels& labels)
-{
-    gotemplate::ValueMap map;
-    for (const auto& [name, value] : labels)
-        map[std::string(name)] = gotemplate::Value(std::string(value));
-    return gotemplate::Value::stringMap(std::move(map));
-}
-
 gotemplate::Value alertData(const TemplateData& data)
 {
     return gotemplate::Value::structure(alertDataType(*data.release),
@@ -68,6 +60,14 @@ Result<std::string> executeParsed(const std::string& name, const Result<gotempla
 }
 
 } // namespace
+
+gotemplate::Value labelMap(const model::Labels& labels)
+{
+    gotemplate::ValueMap map;
+    for (const auto& [name, value] : labels)
+        map[std::string(name)] = gotemplate::Value(std::string(value));
+    return gotemplate::Value::stringMap(std::move(map));
+}
 
 Result<std::string> expandWith(const std::string& name, std::string_view text, const gotemplate::Value& data,
     const gotemplate::FunctionMap& functions, gotemplate::ExecuteOptions options)

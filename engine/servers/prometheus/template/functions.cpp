@@ -27,14 +27,6 @@ const Type resultType{.name = "template.queryResult", .kind = Kind::List, .eleme
 
 const std::string& text(const Values& arguments, std::size_t i) { return *arguments[i].as<std::string>(); }
 
-ValueMap toMap(const model::Labels& labels)
-{
-    ValueMap map;
-    for (const auto& [name, value] : labels)
-        map[std::string(name)] = Value(std::string(value));
-    return map;
-}
-
 std::string labelOf(const Value& sample, const std::string& name)
 {
     const auto* labels = sample.field("Labels");
@@ -53,7 +45,7 @@ Result<Value> query(const TemplateData& data, const Values& arguments)
     ValueList samples;
     for (const auto& sample : *vector)
         samples.push_back(
-            Value::structure(samplePointer, {Value::stringMap(toMap(sample.metric)), Value(sample.point.v)}));
+            Value::structure(samplePointer, {labelMap(sample.metric), Value(sample.point.v)}));
     return Value(resultType, std::move(samples));
 }
 

@@ -13,6 +13,9 @@ gotemplate::FunctionMap templateFunctions(const TemplateData& data);
 /// The part that is about numbers and times: humanize…, toTime, toDuration, parseDuration.
 gotemplate::FunctionMap humanizeFunctions(const Traits& release);
 
+/// Returns the labels as a map[string]string.
+gotemplate::Value labelMap(const model::Labels& labels);
+
 /// Expands with any data: what tests and consoles need. Errors as expandOrError.
 Result<std::string> expandWith(const std::string& name, std::string_view text, const gotemplate::Value& data,
     const gotemplate::FunctionMap& functions, gotemplate::ExecuteOptions options = {});
