@@ -1,5 +1,6 @@
 #include "gui/session/engine_worker.h"
 
+#include "gui/kit/platform/engine_thread.h"
 #include "host/vocabulary.h"
 
 #include <algorithm>
@@ -77,6 +78,11 @@ void EngineWorker::ask(const std::function<void(lab::LessonController&)>& reques
     request(m_pilot);
     m_pilot.processRequests();
     publishIfStopped();
+}
+
+void EngineWorker::askLater(std::function<void(lab::LessonController&)> request)
+{
+    callLater(this, [this, request = std::move(request)] { ask(request); });
 }
 
 void EngineWorker::run(double speed, lab::RunUntil until)

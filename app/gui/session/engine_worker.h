@@ -35,6 +35,8 @@ public:
     bool isPausedAfterScene(std::uint64_t sceneNumber);
     /// Asks something of the LessonController, and lets it do what follows from that.
     void ask(const std::function<void(lab::LessonController&)>& request);
+    /// On any thread: queues a call of ask().
+    void askLater(std::function<void(lab::LessonController&)> request);
     bool perform(const lab::LabCommand& command); ///< Returns true if the command was accepted.
     /// `number` is the window's, for cancelRequest.
     void request(quint64 number, const std::string& node, http::Request request, Duration timeout,

@@ -219,7 +219,7 @@ void LabController::close()
     m_presentation.clear();
     m_frameTimer.stop();
     m_worker->want(++m_generation);
-    callLater(m_worker, [this] { m_worker->ask(&lab::LessonController::close); });
+    m_worker->askLater(&lab::LessonController::close);
     m_isPaused = m_isAwaitingArrival = false;
     Q_EMIT pauseChanged();
 }
@@ -329,13 +329,12 @@ void LabController::run(double speed, lab::RunUntil until, std::optional<std::ui
 
 void LabController::setPresenting(bool on)
 {
-    callLater(m_worker, [this, on] { m_worker->ask([on](lab::LessonController& pilot) { pilot.setPresenting(on); }); });
+    m_worker->askLater([on](lab::LessonController& pilot) { pilot.setPresenting(on); });
 }
 
 void LabController::returnDemoTo(int step)
 {
-    callLater(
-        m_worker, [this, step] { m_worker->ask([step](lab::LessonController& pilot) { pilot.returnDemoTo(step); }); });
+    m_worker->askLater([step](lab::LessonController& pilot) { pilot.returnDemoTo(step); });
 }
 
 void LabController::runToFirstScene()
@@ -378,14 +377,13 @@ void LabController::describeArrivalInPauseText(const std::vector<Event>& events)
 void LabController::setLabPauses(bool on)
 {
     m_options.labPauses = on;
-    callLater(m_worker, [this, on] { m_worker->ask([on](lab::LessonController& pilot) { pilot.setLabPauses(on); }); });
+    m_worker->askLater([on](lab::LessonController& pilot) { pilot.setLabPauses(on); });
 }
 
 void LabController::setWaitsForReader(bool on)
 {
     m_waitsForReader = on;
-    callLater(
-        m_worker, [this, on] { m_worker->ask([on](lab::LessonController& pilot) { pilot.setWaitsForReader(on); }); });
+    m_worker->askLater([on](lab::LessonController& pilot) { pilot.setWaitsForReader(on); });
     if (!on)
         stopWaitingBeforeStep();
 }

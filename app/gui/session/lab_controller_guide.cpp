@@ -69,20 +69,11 @@ void LabController::play()
     });
 }
 
-void LabController::tryStepAgain()
-{
-    callLater(m_worker, [this] { m_worker->ask(&lab::LessonController::retryStep); });
-}
+void LabController::tryStepAgain() { m_worker->askLater(&lab::LessonController::retryStep); }
 
-void LabController::undoMove()
-{
-    callLater(m_worker, [this] { m_worker->ask(&lab::LessonController::undoMove); });
-}
+void LabController::undoMove() { m_worker->askLater(&lab::LessonController::undoMove); }
 
-void LabController::replayFinishedSteps()
-{
-    callLater(m_worker, [this] { m_worker->ask(&lab::LessonController::replayFinishedSteps); });
-}
+void LabController::replayFinishedSteps() { m_worker->askLater(&lab::LessonController::replayFinishedSteps); }
 
 void LabController::solveStep()
 {
@@ -95,9 +86,6 @@ void LabController::solveStep()
     });
 }
 
-void LabController::skipStep()
-{
-    callLater(m_worker, [this] { m_worker->ask(&lab::LessonController::skipStep); });
-}
+void LabController::skipStep() { m_worker->askLater(&lab::LessonController::skipStep); }
 
 } // namespace halab::app

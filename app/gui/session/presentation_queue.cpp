@@ -28,12 +28,11 @@ bool isScrapeOfServer(const Event& event, const lab::Snapshot& snapshot)
     const auto step = std::size_t(snapshot.guide.currentStep);
     if (event.kind != kind::scrapeOk)
         return false;
-    const auto target = std::ranges::find(snapshot.nodes, field::to(event), &lab::NodeView::name);
-    if (target != snapshot.nodes.end() && target->kind == lab::NodeKind::Prometheus)
+    const auto* target = snapshot.node(field::to(event));
+    if (target && target->kind == lab::NodeKind::Prometheus)
         return step >= steps.size() || !steps[step].topologyOptions.samples;
     // An application is represented by a target or a receiver.
-    return target != snapshot.nodes.end() && target->kind != lab::NodeKind::Target &&
-        target->kind != lab::NodeKind::Receiver;
+    return target && target->kind != lab::NodeKind::Target && target->kind != lab::NodeKind::Receiver;
 }
 
 /// Returns true if `event` only tells a Prometheus how its post of alerts has ended. Its card must not wait for that:
@@ -288,9 +287,8 @@ lab::EventBatch PresentationQueue::takeEvents()
     if (first == m_ready.end())
         return nullptr;
     const auto isInFirstBatch = [&](const Item& item) { return item.batch == first->batch; };
-    if (std::size_t(std::count_if(m_ready.begin(), m_ready.end(), isInFirstBatch)) == first->batch->size() &&
-        std::count_if(m_ready.begin(), m_ready.end(), isEvent) ==
-            std::count_if(m_ready.begin(), m_ready.end(), isInFirstBatch))
+    const auto eventCount = std::ranges::count_if(m_ready, isEvent);
+    if (eventCount == std::ssize(*first->batch) && eventCount == std::ranges::count_if(m_ready, isInFirstBatch))
         return first->batch; // exactly one complete batch, so no copy is needed
     std::vector<Event> events;
     for (const auto& item : m_ready) {
@@ -348,9 +346,7 @@ lab::SnapshotPtr PresentationQueue::composeSnapshot()
         if (held == waiting.end())
             continue;
         const auto shown = snapshotBefore(held->second);
-        const auto earlierNode =
-            std::find_if(shown->nodes.begin(), shown->nodes.end(), [&](const auto& n) { return n.name == node.name; });
-        if (earlierNode != shown->nodes.end())
+        if (const auto* earlierNode = shown->node(node.name))
             node = *earlierNode;
         const auto isOfNode = [&](const lab::ResponseView& response) { return response.node == held->first; };
         std::erase_if(out.responses, isOfNode);
@@ -388,7 +384,7 @@ bool PresentationQueue::isUserActionDuringPause(const Event& event, Clock::time_
 {
     static constexpr std::array<std::string_view, 4> consequences{
         kind::checkChanged, kind::stepPassed, kind::stepStarted, kind::labFinished};
-    const bool isConsequence = std::find(consequences.begin(), consequences.end(), event.kind) != consequences.end();
+    const bool isConsequence = std::ranges::contains(consequences, event.kind);
     if (!m_isPaused || now - m_pausedAt < pauseSettleTime || isConsequence || isChatter(event))
         return false;
     if (event.kind != kind::uiOpened)
