@@ -6,7 +6,6 @@
 #include "gui/inspector/configuration/flag_list.h"
 #include "gui/inspector/expression/series_names.h"
 #include "gui/kit/platform/async.h"
-#include "gui/kit/platform/engine_thread.h"
 #include "gui/kit/theme/node_kind_styles.h"
 #include "gui/kit/theme/theme.h"
 #include "gui/kit/widgets/layout_flush.h"
@@ -20,7 +19,6 @@
 #include <QCheckBox>
 #include <QCoreApplication>
 #include <QLabel>
-#include <QPointer>
 #include <QPushButton>
 #include <QToolButton>
 
@@ -46,15 +44,6 @@ QString flagValue(const NodeConfigDraft& draft, const QString& flag)
         if (entry.name == flag)
             return entry.value;
     return {};
-}
-
-QString enabledFeatures(const NodeConfigDraft& draft)
-{
-    QStringList out;
-    for (const auto& entry : draft.flags())
-        if (entry.name == u"enable-feature")
-            out << entry.value;
-    return out.join(u',');
 }
 
 /// Returns the current step of the exercise, or nullptr if no step is running.
@@ -320,7 +309,7 @@ ConfigFileInput ConfigurationPage::validationInput(
         .text = file.edited,
         .nodes = m_nodeKinds,
         .release = flagValue(nodeState.draft, QStringLiteral("like")),
-        .features = enabledFeatures(nodeState.draft)};
+        .features = joinFlagValues(nodeState.draft.flags(), u"enable-feature")};
 }
 
 const QList<EditorFinding>& ConfigurationPage::validateCached(

@@ -109,11 +109,8 @@ void ConfigurationPage::restoreNodeEdits(
     const bool isPending = isSent != isLoaded || draft.hasUnsentFiles() || draft.hasUnsentFlags();
     if (isPending || isLoaded)
         (isPending ? result.pending : result.loaded) << name;
-    if (node.name != m_node.name)
-        return;
-    showFile();
-    m_flags->showDraft(draft);
-    updateFooter();
+    if (node.name == m_node.name)
+        showDraft();
 }
 
 } // namespace halab::app

@@ -46,9 +46,7 @@ ConfigurationPage::ConfigurationPage(LabAccess& controller, QWidget* parent)
 {
     setObjectName(QStringLiteral("configurationPage"));
     setAccessibleName(tr("Configuration"));
-    auto* column = new QVBoxLayout(this);
-    column->setContentsMargins(0, 0, 0, 0);
-    column->setSpacing(0);
+    auto* column = makeTightColumn(this);
     buildHeader(column);
     m_editor = new FileEditor(this);
     column->addWidget(m_editor, 1);
@@ -138,9 +136,8 @@ void ConfigurationPage::buildFooter(QVBoxLayout* column)
     auto* footer = new QVBoxLayout;
     footer->setContentsMargins(pageSideMargin, 4, pageSideMargin, 6);
     footer->setSpacing(4);
-    m_statusLabel = new WrapLabel(this);
+    m_statusLabel = makeSelectableLabel({}, this);
     m_statusLabel->setObjectName(QStringLiteral("configurationState"));
-    m_statusLabel->setTextInteractionFlags(Qt::TextSelectableByMouse);
     m_diffLabel = new QLabel(this);
     m_diffLabel->setObjectName(QStringLiteral("configurationDifference"));
     m_diffLabel->setProperty("role", "muted");

@@ -29,13 +29,7 @@ std::string lintFileName(const QString& node, const QString& path) { return (nod
 /// edited file. Files that are unchanged from `original` are not checked.
 std::vector<lab::LintFinding> findNodeLoadErrors(const EditedNode& node, const lab::NodeSpec& original)
 {
-    const auto flag = [&](QStringView name) {
-        QStringList values;
-        for (const auto& entry : node.flags)
-            if (entry.name == name)
-                values << entry.value;
-        return values.join(u',');
-    };
+    const auto flag = [&](QStringView name) { return joinFlagValues(node.flags, name); };
     std::vector<lab::LintFinding> out;
     const auto add = [&](const QString& message, const QString& path, int line) {
         out.push_back({.rule = lab::LintFinding::unreadableRule,

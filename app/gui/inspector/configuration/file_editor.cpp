@@ -77,8 +77,6 @@ FileEditor::FileEditor(QWidget* parent)
     applyTheme();
 }
 
-FileEditor::~FileEditor() = default;
-
 void FileEditor::applyTheme()
 {
     setFont(Theme::mono());
@@ -230,10 +228,9 @@ void FileEditor::updateExtraSelections()
         QTextCharFormat format;
         format.setUnderlineStyle(QTextCharFormat::SpellCheckUnderline);
         format.setUnderlineColor(finding.isError ? colors.alert : colors.pending);
-        QTextCursor cursor(block);
-        const int last = block.length() - 1;
-        cursor.setPosition(block.position() + std::min(finding.column, last));
-        cursor.setPosition(block.position() + std::min(finding.column + finding.length, last), QTextCursor::KeepAnchor);
+        const int start = block.position(), last = block.length() - 1;
+        const auto cursor =
+            cursorOver(start + std::min(finding.column, last), start + std::min(finding.column + finding.length, last));
         marks.append({cursor, format});
     }
     setExtraSelections(marks + m_findBar->matchHighlights());
@@ -247,19 +244,15 @@ void FileEditor::repair(const EditorRepair& repair)
     const int at = block.position() + repair.column, end = at + int(repair.before.size());
     if (end >= document()->characterCount())
         return;
-    QTextCursor cursor(document());
-    cursor.setPosition(at);
-    cursor.setPosition(end, QTextCursor::KeepAnchor);
-    const auto selected = [&cursor] { return cursor.selectedText().replace(QChar::ParagraphSeparator, u'\n'); };
-    if (selected() != repair.before)
+    const auto textUpTo = [&](int to) {
+        return cursorOver(at, to).selectedText().replace(QChar::ParagraphSeparator, u'\n');
+    };
+    if (textUpTo(end) != repair.before)
         return; // The text was edited after linting.
-    cursor.setPosition(at);
-    cursor.setPosition(
-        std::min(at + int(repair.after.size()), document()->characterCount() - 1), QTextCursor::KeepAnchor);
-    if (repair.after.startsWith(repair.before) && selected() == repair.after)
+    const int repairedEnd = std::min(at + int(repair.after.size()), document()->characterCount() - 1);
+    if (repair.after.startsWith(repair.before) && textUpTo(repairedEnd) == repair.after)
         return; // Already applied: a second click before the next lint run.
-    cursor.setPosition(at);
-    cursor.setPosition(end, QTextCursor::KeepAnchor);
+    auto cursor = cursorOver(at, end);
     cursor.insertText(repair.after);
     setTextCursor(cursor);
     setFocus();
@@ -273,9 +266,7 @@ void FileEditor::applyFix(const EditorFinding& finding)
     const auto block = document()->findBlockByNumber(finding.line);
     if (!block.isValid() || finding.replacement.isEmpty() || finding.column + finding.length >= block.length())
         return;
-    QTextCursor cursor(block);
-    cursor.setPosition(block.position() + finding.column);
-    cursor.setPosition(block.position() + finding.column + finding.length, QTextCursor::KeepAnchor);
+    auto cursor = cursorOver(block.position() + finding.column, block.position() + finding.column + finding.length);
     cursor.insertText(finding.replacement);
     setTextCursor(cursor);
     setFocus();

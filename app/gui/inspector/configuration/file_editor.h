@@ -24,7 +24,6 @@ class FileEditor : public CompletingEditor {
 
 public:
     explicit FileEditor(QWidget* parent = nullptr);
-    ~FileEditor() override;
 
     QString text() const;
     /// Shows a different file and clears the undo history.

@@ -242,12 +242,8 @@ bool FileEditor::enterAcceptsCompletion(const QKeyEvent& event) const
 {
     if (event.modifiers() != Qt::NoModifier)
         return false;
-    const auto candidates = popup()->completions();
-    const auto matchesPrefix = [this](const Completion& candidate) {
-        return candidate.text == m_activeCompletions.prefix;
-    };
     return !m_activeCompletions.expression || isCompletionRequested() || hasNavigatedPopup() ||
-        std::none_of(candidates.begin(), candidates.end(), matchesPrefix);
+        !std::ranges::contains(popup()->completions(), m_activeCompletions.prefix, &Completion::text);
 }
 
 void FileEditor::onSeriesNamesLoaded()
@@ -281,9 +277,7 @@ void FileEditor::insertCompletion(const Completion& chosen)
         auto edit = editFor(expression->text, expression->context, chosen);
         if (expression->quote == u'"') // Single quotes are also valid PromQL, and don't end the YAML string.
             edit.text.replace(u'"', u'\'');
-        QTextCursor cursor(document());
-        cursor.setPosition(int(expression->position + edit.start));
-        cursor.setPosition(int(expression->position + edit.end), QTextCursor::KeepAnchor);
+        auto cursor = cursorOver(expression->position + edit.start, expression->position + edit.end);
         cursor.insertText(edit.text);
         cursor.setPosition(int(expression->position + edit.cursor));
         setTextCursor(cursor);
@@ -291,9 +285,7 @@ void FileEditor::insertCompletion(const Completion& chosen)
         return edit.goesOn ? offerCompletions() : void();
     }
     const auto block = document()->findBlockByNumber(m_activeCompletions.line);
-    QTextCursor cursor(block);
-    cursor.setPosition(block.position() + m_activeCompletions.start);
-    cursor.setPosition(textCursor().position(), QTextCursor::KeepAnchor);
+    auto cursor = cursorOver(block.position() + m_activeCompletions.start, textCursor().position());
     cursor.insertText(chosen.text);
     setTextCursor(cursor);
     closePopup();

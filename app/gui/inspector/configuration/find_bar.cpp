@@ -174,8 +174,7 @@ void FindBar::goToMatch(int direction)
 void FindBar::updateCountLabel()
 {
     const int at = m_editor.textCursor().selectionStart();
-    const auto current = std::find_if(
-        m_matches.begin(), m_matches.end(), [&](const QTextCursor& match) { return match.selectionStart() == at; });
+    const auto current = std::ranges::find(m_matches, at, &QTextCursor::selectionStart);
     m_countLabel->setText(m_queryField->text().isEmpty() ? QString()
             : m_matches.isEmpty()                        ? tr("No match")
                                                          : tr("%1 of %2")

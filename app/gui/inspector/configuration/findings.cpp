@@ -88,8 +88,7 @@ QList<EditorFinding> findingsFromLoadError(const Error& error, const QStringList
             .column = std::max(0, column - 1),
             .text = sanitizeLine(text),
             .help = explainLoadError(sanitizeLine(text))};
-        const bool isDuplicate = std::any_of(findings.begin(), findings.end(),
-            [&](const EditorFinding& existing) { return existing.line == finding.line; });
+        const bool isDuplicate = std::ranges::contains(findings, finding.line, &EditorFinding::line);
         locateOffendingText(finding, lines[finding.line]);
         if (!isDuplicate && !text.isEmpty())
             findings << finding;
@@ -216,11 +215,9 @@ QList<EditorFinding> validateConfigFile(const ConfigFileInput& file)
         suggestKey(finding, file, lines);
     if (!file.nodes.isEmpty())
         for (const auto& warning : addressFindings(file, lines))
-            if (std::none_of(findings.begin(), findings.end(),
-                    [&](const EditorFinding& other) { return other.line == warning.line; }))
+            if (!std::ranges::contains(findings, warning.line, &EditorFinding::line))
                 findings << warning;
-    std::sort(findings.begin(), findings.end(),
-        [](const EditorFinding& a, const EditorFinding& b) { return a.line < b.line; });
+    std::ranges::sort(findings, {}, &EditorFinding::line);
     return findings;
 }
 

@@ -4,6 +4,7 @@
 #include "gui/kit/theme/shapes.h"
 #include "gui/kit/theme/theme.h"
 #include "gui/kit/widgets/text/display_text.h"
+#include "gui/kit/widgets/widget_factories.h"
 
 #include <QAbstractItemView>
 #include <QBoxLayout>
@@ -56,15 +57,12 @@ FlagRow::FlagRow(const FlagText& flag, const QStringList& names, QWidget* parent
     m_note = new QLabel(this);
     m_note->setProperty("role", "muted");
     m_note->hide();
-    m_removeButton = new QToolButton(this);
-    m_removeButton->setObjectName(QStringLiteral("removeFlag"));
-    m_removeButton->setProperty("kind", "plain");
-    m_removeButton->setFocusPolicy(Qt::StrongFocus);
-    m_removeButton->setAccessibleName(isNew ? tr("Remove this flag") : tr("Remove %1").arg(displayName));
-    m_removeButton->setToolTip(m_removeButton->accessibleName());
-    m_removeButton->setIcon(symbolIcon(Symbol::Cross, Theme::instance().colors().muted));
-    connect(m_removeButton, &QToolButton::clicked, this, &FlagRow::removeRequested);
-    valueLayout->addWidget(m_removeButton);
+    auto* removeButton =
+        makeIconButton(this, "removeFlag", isNew ? tr("Remove this flag") : tr("Remove %1").arg(displayName), {});
+    removeButton->setProperty("kind", "plain");
+    removeButton->setIcon(symbolIcon(Symbol::Cross, Theme::instance().colors().muted));
+    connect(removeButton, &QToolButton::clicked, this, &FlagRow::removeRequested);
+    valueLayout->addWidget(removeButton);
     m_layout->addLayout(valueLayout, 1);
     m_layout->addWidget(m_note); // Goes below the value in a narrow row.
 }

@@ -9,7 +9,6 @@
 class QBoxLayout;
 class QLabel;
 class QLineEdit;
-class QToolButton;
 
 namespace halab::app {
 
@@ -58,7 +57,6 @@ private:
     QLineEdit* m_nameField = nullptr; ///< The input field for the flag's name, or nullptr if the name is not editable.
     QLineEdit* m_valueField = nullptr;
     QLabel* m_note = nullptr;
-    QToolButton* m_removeButton = nullptr;
 };
 
 } // namespace halab::app

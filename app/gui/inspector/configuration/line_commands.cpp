@@ -72,8 +72,7 @@ void toggleComments(const QTextCursor& cursor)
     const auto indent = [](const QTextBlock& line) { return leadingWhitespaceLength(line.text()); };
     const bool areComments = std::all_of(nonEmptyLines.begin(), nonEmptyLines.end(),
         [&](const QTextBlock& line) { return line.text()[indent(line)] == u'#'; });
-    const int column = indent(*std::min_element(nonEmptyLines.begin(), nonEmptyLines.end(),
-        [&](const QTextBlock& a, const QTextBlock& b) { return indent(a) < indent(b); }));
+    const int column = indent(std::ranges::min(nonEmptyLines, {}, indent));
     QTextCursor edit(cursor);
     edit.beginEditBlock();
     for (const auto& line : nonEmptyLines) {

@@ -3,6 +3,7 @@
 #include "gui/kit/theme/shapes.h"
 #include "gui/kit/theme/theme.h"
 #include "gui/kit/widgets/text/display_text.h"
+#include "gui/kit/widgets/widget_factories.h"
 #include "gui/kit/widgets/wrap_label.h"
 
 #include <QHBoxLayout>
@@ -35,9 +36,8 @@ LineNote::LineNote(QWidget* parent)
     m_icon = new QLabel(this);
     m_icon->setFixedSize(noteIconSize, noteIconSize + 2);
     messageRow->addWidget(m_icon, 0, Qt::AlignVCenter);
-    m_text = new WrapLabel(this);
+    m_text = makeSelectableLabel({}, this);
     m_text->setObjectName(QStringLiteral("lineNoteText"));
-    m_text->setTextInteractionFlags(Qt::TextSelectableByMouse);
     messageRow->addWidget(m_text, 1);
     m_layout->addLayout(messageRow, 1);
     m_fixButton = new QPushButton(this);

@@ -22,7 +22,6 @@ public:
     void showFinding(const EditorFinding& finding);
     /// Lays out the note for `width` and returns the height it needs. In a narrow note, the button goes below the text.
     int layoutForWidth(int width);
-    QPushButton* fixButton() const { return m_fixButton; }
 
 Q_SIGNALS:
     void fixRequested();

@@ -62,10 +62,18 @@ std::vector<std::string> flagsToArguments(const QList<FlagText>& flags)
     return arguments;
 }
 
+QString joinFlagValues(const QList<FlagText>& flags, QStringView name)
+{
+    QStringList values;
+    for (const auto& flag : flags)
+        if (flag.name == name)
+            values << flag.value;
+    return values.join(u',');
+}
+
 const NodeConfigDraft::File* NodeConfigDraft::file(const QString& path) const
 {
-    const auto found =
-        std::find_if(m_files.begin(), m_files.end(), [&](const File& file) { return file.path == path; });
+    const auto found = std::ranges::find(m_files, path, &File::path);
     return found == m_files.end() ? nullptr : &*found;
 }
 

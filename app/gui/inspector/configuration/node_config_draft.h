@@ -23,6 +23,7 @@ struct FlagText {
 
 QList<FlagText> flagsFromArguments(const std::vector<std::string>& arguments);
 std::vector<std::string> flagsToArguments(const QList<FlagText>& flags);
+QString joinFlagValues(const QList<FlagText>& flags, QStringView name); ///< Separates them with commas.
 
 class NodeConfigDraft {
 public:

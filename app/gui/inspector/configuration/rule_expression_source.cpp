@@ -1,5 +1,7 @@
 #include "gui/inspector/configuration/rule_expression_source.h"
 
+#include "gui/inspector/configuration/pasted_text.h"
+
 #include <QRegularExpression>
 
 namespace halab::app {
@@ -20,17 +22,9 @@ qsizetype lineStartOffset(const QStringList& lines, qsizetype line)
     return position;
 }
 
-qsizetype indentOfLine(const QString& line)
-{
-    qsizetype spaces = 0;
-    while (spaces < line.size() && line[spaces] == u' ')
-        ++spaces;
-    return spaces;
-}
-
 bool isBlankOrIndentedBeyond(const QString& line, qsizetype indent)
 {
-    return line.trimmed().isEmpty() || indentOfLine(line) > indent;
+    return line.trimmed().isEmpty() || countLeadingSpaces(line) > indent;
 }
 
 } // namespace

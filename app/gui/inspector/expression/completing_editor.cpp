@@ -15,11 +15,6 @@ bool isCompletionShortcut(const QKeyEvent& event)
 
 } // namespace
 
-CompletingEditor::CompletingEditor(QWidget* parent)
-    : QPlainTextEdit(parent)
-{
-}
-
 CompletingEditor::~CompletingEditor()
 {
     if (m_popup && m_popup->parent() != this)
@@ -79,6 +74,14 @@ bool CompletingEditor::handleCompletionKey(const QKeyEvent& event)
     default:
         return false;
     }
+}
+
+QTextCursor CompletingEditor::cursorOver(qsizetype from, qsizetype to) const
+{
+    QTextCursor cursor(document());
+    cursor.setPosition(int(from));
+    cursor.setPosition(int(to), QTextCursor::KeepAnchor);
+    return cursor;
 }
 
 void CompletingEditor::showCompletions(const QList<Completion>& completions, int position)

@@ -17,7 +17,7 @@ class CompletingEditor : public QPlainTextEdit {
     Q_OBJECT
 
 public:
-    explicit CompletingEditor(QWidget* parent = nullptr);
+    using QPlainTextEdit::QPlainTextEdit;
     ~CompletingEditor() override;
 
     bool isPopupVisible() const;
@@ -28,6 +28,8 @@ protected:
     bool event(QEvent* event) override;
     /// Handles a key meant for the popup. Returns false if the editor should process it.
     bool handleCompletionKey(const QKeyEvent& event);
+    /// Returns a cursor that selects the text between two document positions.
+    QTextCursor cursorOver(qsizetype from, qsizetype to) const;
     /// Shows the popup next to the document position `position`.
     void showCompletions(const QList<Completion>& completions, int position);
     /// Computes the completions at the cursor, and shows them or closes the popup.

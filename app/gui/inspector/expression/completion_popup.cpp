@@ -72,8 +72,6 @@ public:
     }
 };
 
-} // namespace
-
 QString completionKindText(Completion::Kind kind)
 {
     switch (kind) {
@@ -94,6 +92,8 @@ QString completionKindText(Completion::Kind kind)
     }
     return {};
 }
+
+} // namespace
 
 void CompletionModel::set(const QList<Completion>& completions)
 {

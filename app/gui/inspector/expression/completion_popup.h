@@ -62,7 +62,4 @@ private:
     QRect m_anchor;
 };
 
-/// "metric", "function", …: for the right edge of a line.
-QString completionKindText(Completion::Kind kind);
-
 } // namespace halab::app

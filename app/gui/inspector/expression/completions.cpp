@@ -107,17 +107,6 @@ QList<Completion> candidates(
     return out;
 }
 
-QString escaped(const QString& value)
-{
-    QString out;
-    for (const auto c : value) {
-        if (c == u'"' || c == u'\\')
-            out += u'\\';
-        out += c == u'\n' ? QStringLiteral("\\n") : QString(c);
-    }
-    return out;
-}
-
 /// Whether a name can stand without quotes.
 bool isPlain(const QString& name, bool mayHaveColons)
 {
@@ -126,6 +115,13 @@ bool isPlain(const QString& name, bool mayHaveColons)
 }
 
 } // namespace completions_detail
+
+QString escapePromQlString(QString text)
+{
+    return text.replace(u'\\', QStringLiteral("\\\\"))
+        .replace(u'"', QStringLiteral("\\\""))
+        .replace(u'\n', QStringLiteral("\\n"));
+}
 
 int matchRank(const QString& candidate, const QString& typed)
 {
@@ -197,7 +193,7 @@ CompletionEdit editFor(const QString& text, const CompletionContext& context, co
         break;
     case Kind::Label:
         if (!context.quoted && !completions_detail::isPlain(chosen.text, false))
-            edit.text = u'"' + completions_detail::escaped(chosen.text) + u'"';
+            edit.text = u'"' + escapePromQlString(chosen.text) + u'"';
         if (context.inMatchers && next != u'=' && next != u'!') {
             edit.text += QStringLiteral("=\"\"");
             back = 1;
@@ -205,7 +201,7 @@ CompletionEdit editFor(const QString& text, const CompletionContext& context, co
         }
         break;
     case Kind::Value:
-        edit.text = completions_detail::escaped(chosen.text);
+        edit.text = escapePromQlString(chosen.text);
         if (!context.quoted)
             edit.text = u'"' + edit.text + u'"';
         else if (rest.isEmpty() || !QStringView(u"\"'`").contains(rest.front()))
@@ -215,7 +211,7 @@ CompletionEdit editFor(const QString& text, const CompletionContext& context, co
         break;
     case Kind::Metric:
         if (!completions_detail::isPlain(chosen.text, true))
-            edit.text = QStringLiteral("{\"%1\"}").arg(completions_detail::escaped(chosen.text));
+            edit.text = QStringLiteral("{\"%1\"}").arg(escapePromQlString(chosen.text));
         break;
     case Kind::Duration:
         break;

@@ -42,6 +42,9 @@ QList<Completion> completionsFor(
 /// How well `typed` fits: 0 best (its beginning), larger is worse; −1: not at all.
 int matchRank(const QString& candidate, const QString& typed);
 
+/// Escapes `text` for use between double quotes.
+QString escapePromQlString(QString text);
+
 /// What accepting a completion does to the text: replaces [start, end) and leaves the cursor at `cursor`.
 struct CompletionEdit {
     qsizetype start = 0;

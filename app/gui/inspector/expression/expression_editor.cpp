@@ -6,7 +6,6 @@
 #include "gui/kit/theme/theme.h"
 #include "gui/kit/widgets/wrapped_text.h"
 
-#include <QListView>
 #include <QMimeData>
 #include <QScrollBar>
 #include <QTextBlock>
@@ -129,10 +128,8 @@ void ExpressionEditor::markText()
     const auto& theme = Theme::instance();
     QList<QTextEdit::ExtraSelection> marks;
     const auto mark = [&](qsizetype start, qsizetype length, const QTextCharFormat& format) {
-        QTextCursor cursor(document());
-        cursor.setPosition(int(std::min<qsizetype>(start, document()->characterCount() - 1)));
-        cursor.setPosition(int(std::min<qsizetype>(start + length, document()->characterCount() - 1)), QTextCursor::KeepAnchor);
-        marks.append({cursor, format});
+        const qsizetype last = document()->characterCount() - 1;
+        marks.append({cursorOver(std::min(start, last), std::min(start + length, last)), format});
     };
     const auto scanned = scanExpression(text());
     const auto at = textCursor().position();
@@ -192,9 +189,8 @@ bool ExpressionEditor::enterAcceptsCompletion(const QKeyEvent& event) const
         return false; // begins a line
     if (isCompletionRequested() || hasNavigatedPopup())
         return true;
-    for (const auto& one : popup()->completions())
-        if (one.text == m_context.typed)
-            return false;
+    if (std::ranges::contains(popup()->completions(), m_context.typed, &Completion::text))
+        return false;
     return popup()->current().text.startsWith(m_context.typed, Qt::CaseInsensitive);
 }
 
@@ -280,9 +276,7 @@ void ExpressionEditor::offerCompletions()
 void ExpressionEditor::insertCompletion(const Completion& chosen)
 {
     const auto edit = editFor(text(), m_context, chosen);
-    QTextCursor cursor(document());
-    cursor.setPosition(int(edit.start));
-    cursor.setPosition(int(edit.end), QTextCursor::KeepAnchor);
+    auto cursor = cursorOver(edit.start, edit.end);
     cursor.insertText(edit.text);
     cursor.setPosition(int(std::min<qsizetype>(edit.cursor, document()->characterCount() - 1)));
     setTextCursor(cursor);

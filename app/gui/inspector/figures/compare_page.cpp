@@ -6,6 +6,7 @@
 #include "gui/inspector/figures/figure_view.h"
 #include "gui/kit/widgets/controls/combo_box.h"
 #include "gui/kit/widgets/text/display_text.h"
+#include "gui/kit/widgets/widget_factories.h"
 #include "gui/kit/widgets/wrap_label.h"
 
 #include <QVBoxLayout>
@@ -115,9 +116,8 @@ ComparePage::ComparePage(QWidget* parent)
     m_leftSelector = makeSelector("compareLeft", tr("First node"));
     m_rightSelector = makeSelector("compareRight", tr("Second node"));
     m_column->addLayout(row);
-    m_summary = new WrapLabel(this);
+    m_summary = makePlainLabel({}, "title", this);
     m_summary->setObjectName(QStringLiteral("compareSummary"));
-    m_summary->setProperty("role", "title");
     m_column->addWidget(m_summary);
     m_column->addStretch(1);
 }
@@ -134,16 +134,14 @@ QString ComparePage::summary() const { return m_summary->text(); }
 /// that has only one node. The right selector lists the other nodes of the same kind as the left selection.
 void ComparePage::populateSelectors(const lab::Snapshot& snapshot)
 {
-    const auto countSameKind = [&](const lab::NodeView& node) {
-        return std::ranges::count_if(
-            snapshot.nodes, [&](const auto& other) { return other.kind == node.kind && !other.isGuest; });
-    };
-    QStringList members;
-    for (const auto kind : {lab::NodeKind::Alertmanager, lab::NodeKind::Prometheus})
+    const auto namesOf = [&](lab::NodeKind kind) {
+        QStringList names;
         for (const auto& node : snapshot.nodes)
-            if (node.kind == kind && !node.isGuest && countSameKind(node) > 1)
-                members << QString::number(int(kind)) + u' ' + QString::fromStdString(node.name);
-    const auto fill = [](QComboBox& box, const QStringList& names, int defaultIndex) {
+            if (node.kind == kind && !node.isGuest)
+                names << QString::fromStdString(node.name);
+        return names.size() > 1 ? names : QStringList();
+    };
+    const auto fill = [](QComboBox& box, const QStringList& names) {
         QStringList currentNames;
         for (int i = 0; i < box.count(); ++i)
             currentNames << box.itemData(i).toString();
@@ -153,24 +151,16 @@ void ComparePage::populateSelectors(const lab::Snapshot& snapshot)
         box.clear();
         for (const auto& name : names)
             box.addItem(sanitizeLine(name), name);
-        box.setCurrentIndex(box.findData(before) >= 0 ? box.findData(before) : std::min(defaultIndex, box.count() - 1));
+        box.setCurrentIndex(std::max(0, box.findData(before)));
     };
-    const auto namesOf = [&](const QString& kind) {
-        QStringList names;
-        for (const auto& member : members)
-            if (kind.isEmpty() || member.section(u' ', 0, 0) == kind)
-                names << member.section(u' ', 1);
-        return names;
-    };
-    fill(*m_leftSelector, namesOf({}), 0);
+    const auto alertmanagers = namesOf(lab::NodeKind::Alertmanager), servers = namesOf(lab::NodeKind::Prometheus);
+    auto others = alertmanagers + servers;
+    fill(*m_leftSelector, others);
     const auto left = m_leftSelector->currentData().toString();
-    QString kind;
-    for (const auto& member : members)
-        if (member.section(u' ', 1) == left)
-            kind = member.section(u' ', 0, 0);
-    auto others = namesOf(kind);
+    if (others.contains(left))
+        others = servers.contains(left) ? servers : alertmanagers;
     others.removeAll(left);
-    fill(*m_rightSelector, others, 0);
+    fill(*m_rightSelector, others);
 }
 
 std::optional<QByteArray> ComparePage::recordedResponse(

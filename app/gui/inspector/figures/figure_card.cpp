@@ -7,6 +7,7 @@
 #include "gui/kit/widgets/flow_layout.h"
 #include "gui/kit/widgets/text/display_text.h"
 #include "gui/kit/widgets/text/elided_label.h"
+#include "gui/kit/widgets/widget_factories.h"
 #include "gui/kit/widgets/wrap_label.h"
 
 #include <QHBoxLayout>
@@ -31,8 +32,7 @@ FigureCard::FigureCard(const QString& title, LabChart* chart, FigureView* table,
     m_column->setContentsMargins(16, 12, 16, 14);
     m_column->setSpacing(8);
     buildHeader(title);
-    m_placeholderLabel = new WrapLabel(this);
-    m_placeholderLabel->setProperty("role", "muted");
+    m_placeholderLabel = makePlainLabel({}, "muted", this);
     m_placeholderLabel->hide();
     m_column->addWidget(m_placeholderLabel);
 
@@ -54,11 +54,9 @@ FigureCard::FigureCard(const QString& title, LabChart* chart, FigureView* table,
     right->setSpacing(6);
     table->setParent(m_body);
     right->addWidget(table);
-    m_summaryLabel = new WrapLabel(m_body);
-    m_summaryLabel->setProperty("role", "title");
+    m_summaryLabel = makePlainLabel({}, "title", m_body);
     right->addWidget(m_summaryLabel);
-    m_detailLabel = new WrapLabel(m_body);
-    m_detailLabel->setProperty("role", "muted");
+    m_detailLabel = makePlainLabel({}, "muted", m_body);
     right->addWidget(m_detailLabel);
     right->addStretch(1);
     m_bodyLayout->addLayout(right, 5);

@@ -220,11 +220,10 @@ void FiguresPage::syncSelector(const GossipSpread& shown)
 
 const GossipSpread* FiguresPage::selectedSpread(const std::vector<GossipSpread>& spreads) const
 {
-    const auto selection = m_selection;
     const auto isSelected = [&](const GossipSpread& spread) {
-        return selection == latestSilence ? spread.isSilence()
-            : selection == latestLogEntry ? !spread.isSilence()
-                                          : spread.id() == selection;
+        return m_selection == latestSilence ? spread.isSilence()
+            : m_selection == latestLogEntry ? !spread.isSilence()
+                                            : spread.id() == m_selection;
     };
     const auto found = std::ranges::find_if(spreads, isSelected);
     return found != spreads.end() ? &*found : spreads.empty() ? nullptr : &spreads.front();

@@ -27,7 +27,6 @@ constexpr int roundTicksMax = 8;
 
 /// The state of one cluster member while the gossiping of one update is simulated.
 struct SimulatedMember {
-    double nextTick = 0; ///< Unused. SpreadSimulation keeps the times of upcoming gossip ticks in its own queue.
     /// How often this member has transmitted the update.
     int sent = 0;
     /// Maximum number of times that this Alertmanager transmits the gossip update (the retransmit limit).

@@ -51,7 +51,7 @@ SpreadCoverage computeSpreadCoverage(const GossipSpread& spread, const lab::Snap
     }
     for (const auto& node : snapshot.nodes) {
         if (node.kind != lab::NodeKind::Alertmanager || node.isGuest || !isGossipParticipant(node) ||
-            std::ranges::find(out.reached, node.name) != out.reached.end())
+            std::ranges::contains(out.reached, node.name))
             continue;
         out.missing.push_back(node.name);
         if (node.stateSince <= spread.createdAt())
@@ -66,8 +66,7 @@ bool isCutOff(const std::string& node, const std::vector<std::string>& reached, 
 {
     int links = 0, cut = 0;
     for (const auto& link : snapshot.links) {
-        if (link.layer != lab::LinkLayer::Gossip || link.to != node ||
-            std::ranges::find(reached, link.from) == reached.end())
+        if (link.layer != lab::LinkLayer::Gossip || link.to != node || !std::ranges::contains(reached, link.from))
             continue;
         ++links;
         cut += link.cut;

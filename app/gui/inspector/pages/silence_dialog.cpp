@@ -17,8 +17,6 @@
 #include <QLabel>
 #include <QLineEdit>
 #include <QPushButton>
-#include <QRegularExpression>
-#include <QUrl>
 #include <QVBoxLayout>
 
 namespace halab::app {
@@ -104,13 +102,11 @@ SilenceDialog::SilenceDialog(LabAccess& controller, const QString& node, QWidget
         field->setAccessibleName(label->text().remove(u'&'));
     }
     column->addLayout(form);
-    m_preview = new WrapLabel(this);
-    m_preview->setProperty("role", "muted");
+    m_preview = makePlainLabel({}, "muted", this);
     m_preview->setAlignment(Qt::AlignLeft | Qt::AlignTop);
     m_preview->setMinimumHeight(
         previewLines * QFontMetrics(Theme::font()).lineSpacing()); // else the window grows while one types
-    m_error = new WrapLabel(this);
-    m_error->setProperty("role", "error");
+    m_error = makePlainLabel({}, "error", this);
     m_error->hide();
     column->addWidget(m_preview);
     column->addWidget(m_error);

@@ -104,8 +104,6 @@ void InspectorPanel::showEvent(QShowEvent* event)
     refresh();
 }
 
-void InspectorPanel::setReadOnly() { m_header->setReadOnly(); }
-
 void InspectorPanel::showNoLab()
 {
     clear();

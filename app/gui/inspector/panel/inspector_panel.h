@@ -53,8 +53,6 @@ public:
     void showNoLab(); ///< Clears the panel and shows that no lab is running.
     /// Hides the charts on all pages, leaving their tables.
     void setTablesOnly(bool tablesOnly);
-    /// Hides the node actions, for a run that has ended.
-    void setReadOnly();
     /// Returns the tabs of the pages. The owner places them in a layout.
     TabStrip* tabs() const { return m_tabs; }
     InspectorHeader* header() const { return m_header; }

@@ -24,8 +24,6 @@ LabChart::LabChart(QWidget* parent)
     invalidate();
 }
 
-LabChart::~LabChart() = default;
-
 void LabChart::setRenderer(std::unique_ptr<ChartRenderer> renderer)
 {
     m_renderer = std::move(renderer);
@@ -95,18 +93,6 @@ void LabChart::resizeEvent(QResizeEvent* event)
 {
     QWidget::resizeEvent(event);
     invalidate();
-}
-
-void LabChart::focusInEvent(QFocusEvent* event)
-{
-    QWidget::focusInEvent(event);
-    update();
-}
-
-void LabChart::focusOutEvent(QFocusEvent* event)
-{
-    QWidget::focusOutEvent(event);
-    update();
 }
 
 void LabChart::paintEvent(QPaintEvent* /*event*/)

@@ -19,7 +19,6 @@ class LabChart : public QWidget {
 
 public:
     explicit LabChart(QWidget* parent = nullptr);
-    ~LabChart() override;
 
     /// Replaces the platform's default renderer.
     void setRenderer(std::unique_ptr<ChartRenderer> renderer);
@@ -53,8 +52,6 @@ protected:
 
     void paintEvent(QPaintEvent* event) override;
     void resizeEvent(QResizeEvent* event) override;
-    void focusInEvent(QFocusEvent* event) override;
-    void focusOutEvent(QFocusEvent* event) override;
 
 private:
     std::unique_ptr<ChartRenderer> m_renderer;

@@ -1,5 +1,6 @@
 #include "gui/inspector/query/query_answer.h"
 
+#include "gui/inspector/expression/completions.h"
 #include "model/labels.h"
 
 #include <QJsonArray>
@@ -121,15 +122,7 @@ QString AnswerSeries::label(const QString& wanted) const
 
 QString seriesText(const QString& name, const QList<std::pair<QString, QString>>& labels)
 {
-    const auto quoted = [](const QString& text) {
-        QString out(u'"');
-        for (const auto c : text) {
-            if (c == u'"' || c == u'\\')
-                out += u'\\';
-            out += c == u'\n' ? QStringLiteral("\\n") : QString(c);
-        }
-        return out + u'"';
-    };
+    const auto quoted = [](const QString& text) -> QString { return u'"' + escapePromQlString(text) + u'"'; };
     // A name with any characters stands in quotes, that of the metric in the braces.
     const bool isPlain = name.isEmpty() || model::isValidMetricName(name.toStdString());
     QStringList inner;

@@ -4,7 +4,6 @@
 #include "gui/inspector/expression/expression_editor.h"
 #include "gui/inspector/expression/series_names.h"
 #include "gui/kit/platform/async.h"
-#include "gui/kit/platform/engine_thread.h"
 #include "gui/kit/widgets/responsive_layout.h"
 #include "prometheus/services.h"
 #include "gui/inspector/query/answer_table.h"
@@ -17,11 +16,9 @@
 #include "gui/kit/widgets/wrap_label.h"
 #include "gui/session/lab_access.h"
 
-#include <QCoreApplication>
 #include <QHeaderView>
 #include <QKeyEvent>
 #include <QLabel>
-#include <QPointer>
 #include <QPushButton>
 #include <QStackedWidget>
 #include <QToolButton>
@@ -173,11 +170,7 @@ void QueryPage::clear()
 const lab::NodeView* QueryPage::nodeView() const
 {
     const auto& snapshot = m_controller.snapshot();
-    if (snapshot)
-        for (const auto& node : snapshot->nodes)
-            if (node.name == m_node.toStdString())
-                return &node;
-    return nullptr;
+    return snapshot ? snapshot->node(m_node.toStdString()) : nullptr;
 }
 
 Time QueryPage::now() const { return m_controller.snapshot() ? m_controller.snapshot()->now : zeroTime; }
@@ -240,14 +233,12 @@ Result<void> QueryPage::setTimes(QueryQuestion& question, const RangeFields& fie
 {
     if (!question.isRange) {
         const auto moment = momentOf(fields.end, now(), labStart());
-        if (!moment)
-            return std::unexpected(moment.error());
+        HALAB_TRY(moment);
         question.time = *moment;
         return {};
     }
     const auto range = rangeOf(fields, now(), labStart());
-    if (!range)
-        return std::unexpected(range.error());
+    HALAB_TRY(range);
     question.start = range->start;
     question.end = range->end;
     question.step = range->step;
@@ -270,14 +261,10 @@ void QueryPage::send(const QueryQuestion& question)
         m_controller.noteOpened(m_node + QStringLiteral("/expression"));
     kept.request = m_controller.request(request, this,
         [this, node = m_node, question, generation = m_generation, since = kept.since](const LabAccess::Answer& answer) {
+            const double seconds = double(since.nsecsElapsed()) / 1e9;
             // Reading ten thousand series takes longer than a frame may: another thread does it.
-            runAsync([page = QPointer<QueryPage>(this), node, question, generation, answer, seconds = double(since.nsecsElapsed()) / 1e9] {
-                const auto read = readAnswer(question, answer.status, answer.body, seconds);
-                callLater(QCoreApplication::instance(), [page, node, generation, read] {
-                    if (page)
-                        page->receive(node, generation, read);
-                });
-            });
+            runAsync(this, [=] { return readAnswer(question, answer.status, answer.body, seconds); },
+                [this, node, generation](const QueryAnswerPtr& read) { receive(node, generation, read); });
         });
     m_runningTick.start();
     showRunning();

@@ -33,7 +33,6 @@ class LabAccess;
 class NamedField;
 class SeriesNames;
 class RangeChart;
-class Spinner;
 class TabStrip;
 class WrapLabel;
 
@@ -131,7 +130,6 @@ private:
     QToolButton* m_historyButton = nullptr;
     QMenu* m_historyMenu = nullptr;
     TabStrip* m_tabs = nullptr;
-    QWidget* m_timeRow = nullptr;
     QWidget* m_rangeBox = nullptr;
     NamedField* m_range = nullptr;
     QToolButton* m_shorter = nullptr;

@@ -15,6 +15,7 @@
 #include "gui/kit/widgets/text/display_text.h"
 #include "gui/kit/widgets/spinner.h"
 #include "gui/kit/widgets/tab_strip.h"
+#include "gui/kit/widgets/widget_factories.h"
 #include "gui/kit/widgets/wrap_label.h"
 
 #include <QAction>
@@ -36,25 +37,18 @@ namespace {
 /// A button that stays pressed.
 QToolButton* pageToggle(QWidget* parent, const char* name, const QString& text, const QString& tip)
 {
-    auto* toggle = new QToolButton(parent);
-    toggle->setObjectName(QString::fromLatin1(name));
+    auto* toggle = makeIconButton(parent, name, tip, {});
     toggle->setText(text);
-    toggle->setAccessibleName(tip);
-    toggle->setToolTip(tip);
     toggle->setProperty("kind", "toggle");
     toggle->setCheckable(true);
-    toggle->setFocusPolicy(Qt::StrongFocus);
     return toggle;
 }
 
 QToolButton* stepButton(QWidget* parent, const QString& text, const QString& tip)
 {
-    auto* button = new QToolButton(parent);
+    auto* button = makeIconButton(parent, "", tip, {});
     button->setText(text);
-    button->setAccessibleName(tip);
-    button->setToolTip(tip);
     button->setProperty("kind", "step");
-    button->setFocusPolicy(Qt::StrongFocus);
     return button;
 }
 
@@ -74,9 +68,8 @@ void QueryPage::makeEditor(QVBoxLayout* column)
 {
     m_editor = new ExpressionEditor(this);
     column->addWidget(m_editor);
-    m_fault = new WrapLabel(this);
+    m_fault = makePlainLabel({}, "error", this);
     m_fault->setObjectName(QStringLiteral("expressionFault"));
-    m_fault->setProperty("role", "error");
     m_fault->setTextInteractionFlags(Qt::TextSelectableByMouse);
     m_fault->hide();
     column->addWidget(m_fault);
@@ -88,12 +81,9 @@ void QueryPage::makeCommands(QVBoxLayout* column)
     m_tabs = new TabStrip(this, TabStrip::Look::Segments);
     m_tabs->setObjectName(QStringLiteral("expressionTabs"));
     m_tabs->setTabs({{QStringLiteral("table"), tr("Table")}, {QStringLiteral("chart"), tr("Chart")}});
-    m_historyButton = new QToolButton(this);
-    m_historyButton->setObjectName(QStringLiteral("expressionHistory"));
-    m_historyButton->setAccessibleName(tr("Earlier expressions and examples"));
+    m_historyButton = makeIconButton(this, "expressionHistory", tr("Earlier expressions and examples"), {});
     m_historyButton->setToolTip(tr("Earlier expressions and examples (Up in the editor)"));
     m_historyButton->setProperty("kind", "icon");
-    m_historyButton->setFocusPolicy(Qt::StrongFocus);
     m_historyMenu = new QMenu(m_historyButton);
     m_historyMenu->setToolTipsVisible(true);
     attachPopupMenu(*m_historyButton, m_historyMenu);
@@ -119,9 +109,9 @@ void QueryPage::makeCommands(QVBoxLayout* column)
 /// Reads as a sentence: last 5m, until now, step auto. Behind it is how the answer is shown.
 void QueryPage::makeTimeRow(QVBoxLayout* column)
 {
-    m_timeRow = new QWidget(this);
-    auto* row = new FlowLayout(m_timeRow, 6, 6);
-    m_rangeBox = new QWidget(m_timeRow);
+    auto* timeRow = new QWidget(this);
+    auto* row = new FlowLayout(timeRow, 6, 6);
+    m_rangeBox = new QWidget(timeRow);
     auto* range = new QHBoxLayout(m_rangeBox);
     range->setContentsMargins(0, 0, 0, 0);
     range->setSpacing(2);
@@ -132,17 +122,17 @@ void QueryPage::makeTimeRow(QVBoxLayout* column)
     range->addWidget(m_shorter);
     range->addWidget(m_range);
     range->addWidget(m_longer);
-    m_end = timeField(m_timeRow, "expressionEnd", tr("until"), QStringLiteral("00:00"), tr("End of the range"),
+    m_end = timeField(timeRow, "expressionEnd", tr("until"), QStringLiteral("00:00"), tr("End of the range"),
         tr("Empty means now. You can also write a lab time such as 01:48, a Unix time or an RFC 3339 time"));
-    m_step = timeField(m_timeRow, "expressionStep", tr("step"), QStringLiteral("auto"), tr("Step of the chart"),
+    m_step = timeField(timeRow, "expressionStep", tr("step"), QStringLiteral("auto"), tr("Step of the chart"),
         tr("Time between two points: 1s, 15s, 1m … Empty means a step that fits the range"));
     m_end->setPlaceholderText(tr("now"));
     m_step->setPlaceholderText(tr("auto"));
-    m_stacked = pageToggle(m_timeRow, "expressionStacked", tr("Stacked"), tr("Stack the series on top of each other"));
-    m_labels = pageToggle(m_timeRow, "expressionLabels", tr("Columns"), tr("Show each label in its own column"));
+    m_stacked = pageToggle(timeRow, "expressionStacked", tr("Stacked"), tr("Stack the series on top of each other"));
+    m_labels = pageToggle(timeRow, "expressionLabels", tr("Columns"), tr("Show each label in its own column"));
     for (QWidget* widget : std::initializer_list<QWidget*>{m_rangeBox, m_end, m_step, m_stacked, m_labels})
         row->addWidget(widget);
-    column->addWidget(m_timeRow);
+    column->addWidget(timeRow);
 }
 
 /// What the answer cost, or that it is being waited for.
@@ -157,9 +147,8 @@ void QueryPage::makeStatus(QVBoxLayout* column)
     m_runningText->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
     waiting->addWidget(m_runningText, 1);
     m_running->hide();
-    m_status = new WrapLabel(this);
+    m_status = makePlainLabel({}, "muted", this);
     m_status->setObjectName(QStringLiteral("expressionStatus"));
-    m_status->setProperty("role", "muted");
     m_status->setTextInteractionFlags(Qt::TextSelectableByMouse);
     column->addWidget(m_running);
     column->addWidget(m_status);
@@ -207,10 +196,8 @@ QWidget* QueryPage::makeMessagePage()
     m_messageTitle = new WrapLabel(inside);
     m_messageTitle->setObjectName(QStringLiteral("expressionMessageTitle"));
     m_messageTitle->setFont(Theme::font(1.0, QFont::DemiBold));
-    m_message = new WrapLabel(inside);
+    m_message = makeSelectableLabel({}, inside);
     m_message->setObjectName(QStringLiteral("expressionMessage"));
-    m_message->setTextFormat(Qt::PlainText);
-    m_message->setTextInteractionFlags(Qt::TextSelectableByMouse);
     column->addWidget(m_messageTitle);
     column->addWidget(m_message);
     m_examples = new QWidget(inside);

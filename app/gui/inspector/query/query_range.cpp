@@ -68,11 +68,9 @@ Result<QueryRange> rangeOf(const RangeFields& fields, Time now, Time labStart)
 {
     namespace detail = query_range_detail;
     const auto span = detail::positiveDuration(fields.range, "range");
-    if (!span)
-        return std::unexpected(span.error());
+    HALAB_TRY(span);
     const auto end = momentOf(fields.end, now, labStart);
-    if (!end)
-        return std::unexpected(end.error());
+    HALAB_TRY(end);
     // Nobody had a sample before the lab began: a young lab's chart is not mostly empty.
     const double begin = detail::sinceEpoch(labStart), wanted = *end - *span;
     const double start = *end - begin >= 1 ? std::max(wanted, begin) : wanted;
@@ -80,8 +78,7 @@ Result<QueryRange> rangeOf(const RangeFields& fields, Time now, Time labStart)
     double step = std::max(1.0, std::floor((*end - start) / pointsWanted));
     if (!fields.step.trimmed().isEmpty()) {
         const auto given = detail::positiveDuration(fields.step, "step");
-        if (!given)
-            return std::unexpected(given.error());
+        HALAB_TRY(given);
         step = *given;
     }
     return QueryRange{.start = start, .end = *end, .step = step};

@@ -215,8 +215,6 @@ void RangeChart::mouseReleaseEvent(QMouseEvent* event)
         Q_EMIT rangeWanted(timeAt(std::min(from, to)), timeAt(std::max(from, to)));
 }
 
-void RangeChart::mouseDoubleClickEvent(QMouseEvent* event) { mousePressEvent(event); }
-
 void RangeChart::leaveEvent(QEvent*)
 {
     if (!hasFocus())
