@@ -21,9 +21,7 @@ BottomPane::BottomPane(QWidget* parent)
 {
     setObjectName(QStringLiteral("bottomPane"));
     setAccessibleName(tr("Pages below the topology"));
-    m_column = new QVBoxLayout(this);
-    m_column->setContentsMargins(0, 0, 0, 0);
-    m_column->setSpacing(0);
+    m_column = makeTightColumn(this);
     m_header = new QWidget(this);
     m_headerRow = new QHBoxLayout(m_header);
     m_headerRow->setContentsMargins(10, 2, 8, 2);
@@ -32,10 +30,8 @@ BottomPane::BottomPane(QWidget* parent)
     m_maximizeButton = makeIconButton(m_header, "maximizePane", tr("Use the whole height"), {});
     m_maximizeButton->setProperty("kind", "bare");
     m_maximizeButton->setCheckable(true);
-    m_collapseButton = new QToolButton(m_header);
-    m_collapseButton->setObjectName(QStringLiteral("collapsePane"));
+    m_collapseButton = makeIconButton(m_header, "collapsePane", {}, {}); // applyTheme() sets its texts
     m_collapseButton->setProperty("kind", "bare");
-    m_collapseButton->setFocusPolicy(Qt::StrongFocus);
     m_headerRow->addWidget(m_tabs);
     m_headerRow->addStretch();
     m_headerRow->addWidget(m_maximizeButton);

@@ -192,8 +192,7 @@ void RewindController::showPlayheadMoment()
 
 bool RewindController::hasNode(const QString& name) const
 {
-    const auto hasName = [name = name.toStdString()](const lab::NodeView& node) { return node.name == name; };
-    return (m_latestSnapshot && std::ranges::any_of(m_latestSnapshot->nodes, hasName)) ||
+    return (m_latestSnapshot && m_latestSnapshot->node(name.toStdString())) ||
         !m_panes.topology.cardRect(name).isNull();
 }
 

@@ -1,6 +1,7 @@
 #include "gui/workspace/panes/run_panes.h"
 
 #include "gui/inspector/pages/card_page.h"
+#include "gui/inspector/panel/inspector_header.h"
 #include "gui/inspector/panel/inspector_panel.h"
 #include "gui/inspector/panel/node_action_bar.h"
 #include "gui/kit/theme/theme.h"
@@ -196,7 +197,7 @@ void RunPanes::updateFooters()
 void RunPanes::setReadOnly()
 {
     m_isReadOnly = true;
-    m_inspector->setReadOnly();
+    m_inspector->header()->setReadOnly();
     m_topology->setReadOnly(true);
     updateFooters();
     m_rewind->timeLine()->disableBranching();
@@ -243,7 +244,7 @@ void RunPanes::pointAtNode(const QString& node, bool opensActions)
 void RunPanes::markRunFinished()
 {
     m_isReadOnly = true;
-    m_inspector->setReadOnly();
+    m_inspector->header()->setReadOnly();
     m_topology->setReadOnly(true);
     updateFooters();
     m_rewind->playhead().setFinished(true);

@@ -3,6 +3,7 @@
 #include "gui/kit/platform/keys.h"
 #include "gui/kit/theme/shapes.h"
 #include "gui/kit/theme/theme.h"
+#include "gui/kit/widgets/widget_factories.h"
 #include "gui/session/lab_controller.h"
 
 #include <QHBoxLayout>
@@ -22,23 +23,17 @@ TimeButtons::TimeButtons(LabController& controller, QWidget* parent)
     : QWidget(parent)
     , m_controller(controller)
     , m_menu(new QMenu(tr("&Time"), this))
-    , m_nextEventButton(new QToolButton(this))
-    , m_menuButton(new QToolButton(this))
+    , m_nextEventButton(makeIconButton(this, "nextEvent", tr("Run to the next event"), {}))
+    , m_menuButton(makeIconButton(this, "timeMenu", tr("More time controls"), {}))
 {
     auto* row = new QHBoxLayout(this);
     row->setContentsMargins(0, 0, 0, 0);
     row->setSpacing(3);
-    m_nextEventButton->setObjectName(QStringLiteral("nextEvent"));
-    m_nextEventButton->setAccessibleName(tr("Run to the next event"));
     m_nextEventButton->setToolTip(tr("Run to the next event and pause there (Ctrl+.)"));
-    m_menuButton->setObjectName(QStringLiteral("timeMenu"));
-    m_menuButton->setAccessibleName(tr("More time controls"));
     m_menuButton->setToolTip(tr("Run until something happens, or replay the last packet"));
     m_menuButton->setProperty("kind", "icon");
-    for (auto* button : {m_nextEventButton, m_menuButton}) {
-        button->setFocusPolicy(Qt::StrongFocus);
-        row->addWidget(button);
-    }
+    row->addWidget(m_nextEventButton);
+    row->addWidget(m_menuButton);
     connect(m_nextEventButton, &QToolButton::clicked, &controller,
         [this] { m_controller.runUntil(lab::RunUntil::NextEvent); });
     connect(m_nextEventButton, &QToolButton::clicked, this, &TimeButtons::nextEventRequested);

@@ -40,11 +40,6 @@ QString suggestedPath(const QString& title, const QString& extension)
     return folder + u'/' + (name.isEmpty() ? QStringLiteral("run") : name.left(80)) + extension;
 }
 
-Status writeRecordingFile(const QString& path, const QByteArray& bytes)
-{
-    return writeOutputFile(path.toStdString(), OutputKind::Recording, {bytes.constData(), std::size_t(bytes.size())});
-}
-
 } // namespace
 
 bool isRecordingFile(const QString& path)
@@ -58,7 +53,8 @@ bool isRecordingFile(const QString& path)
 void saveRecording(const QByteArray& recordingBytes, const QString& title, QWidget* window)
 {
     const auto save = [recordingBytes, window](const QString& path) {
-        if (const auto written = writeRecordingFile(path, recordingBytes); !written)
+        const auto written = writeOutputFile(path.toStdString(), OutputKind::Recording, recordingBytes.toStdString());
+        if (!written)
             return showMessageBox(window,
                 RecordingFiles::tr("Could not save the file: %1").arg(sanitizeText(written.error().toString())));
         deliverSavedFile(path);

@@ -7,6 +7,7 @@
 #include "gui/kit/widgets/text/display_text.h"
 #include "gui/kit/widgets/text/elided_label.h"
 #include "gui/kit/widgets/text/markup.h"
+#include "gui/kit/widgets/widget_factories.h"
 #include "gui/views/events/events_panel.h"
 #include "gui/views/sequence/step_story_panel.h"
 #include "gui/views/timeline/time_line.h"
@@ -71,9 +72,7 @@ RecordingPage::RecordingPage(QWidget* parent)
     m_panes = new RunPanes(m_nullLabAccess, m_summary, this);
     m_panes->markRunFinished();
     m_panes->panes()->setGuideTitle(tr("Steps"));
-    auto* column = new QVBoxLayout(this);
-    column->setContentsMargins(0, 0, 0, 0);
-    column->setSpacing(0);
+    auto* column = makeTightColumn(this);
     column->addWidget(m_header);
     column->addWidget(m_panes->panes(), 1);
     auto* rewind = m_panes->rewind();
@@ -83,8 +82,7 @@ RecordingPage::RecordingPage(QWidget* parent)
     m_panes->bottomPane()->addPage({.id = QStringLiteral("story"), .title = tr("Timeline"), .page = m_story}, 1);
     m_panes->showOverview();
     connect(m_story, &StepStoryPanel::eventRequested, rewind, &RewindController::goToEvent);
-    connect(
-        m_story, &StepStoryPanel::nodeSelected, m_panes, [this](const QString& node) { m_panes->selectNode(node); });
+    connect(m_story, &StepStoryPanel::nodeSelected, m_panes, &RunPanes::selectNode);
     connect(m_panes->topology(), &TopologyView::contentChanged, this, [this] {
         if (const auto& snapshot = m_panes->topology()->snapshot())
             m_story->showSnapshot(snapshot);
@@ -97,8 +95,7 @@ RecordingPage::RecordingPage(QWidget* parent)
         rewind->goToEvent(event);
         m_panes->panes()->showPage(QStringLiteral("node"));
     });
-    connect(new QShortcut(Qt::Key_Escape, this, nullptr, nullptr, Qt::WidgetWithChildrenShortcut),
-        &QShortcut::activated, this, &RecordingPage::backRequested);
+    new QShortcut(Qt::Key_Escape, this, this, &RecordingPage::backRequested, Qt::WidgetWithChildrenShortcut);
     connect(&Theme::instance(), &Theme::changed, this, &RecordingPage::applyTheme);
     applyTheme();
 }

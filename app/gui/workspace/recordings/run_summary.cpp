@@ -4,6 +4,7 @@
 #include "gui/kit/theme/theme.h"
 #include "gui/kit/widgets/score_bar.h"
 #include "gui/kit/widgets/text/display_text.h"
+#include "gui/kit/widgets/widget_factories.h"
 #include "gui/kit/widgets/wrap_label.h"
 #include "gui/learn/guide/step_summary.h"
 
@@ -21,23 +22,15 @@ RunSummary::RunSummary(QWidget* parent)
 {
     setObjectName(QStringLiteral("guidePanel"));
     setAccessibleName(tr("The steps of this run"));
-    auto* outer = new QVBoxLayout(this);
-    outer->setContentsMargins(0, 0, 0, 0);
-    outer->setSpacing(0);
+    auto* outer = makeTightColumn(this);
     auto* header = new QWidget(this);
     auto* texts = new QVBoxLayout(header);
     texts->setContentsMargins(16, 14, 16, 10);
     texts->setSpacing(5);
-    const auto makeLabel = [header] {
-        auto* out = new WrapLabel(header);
-        out->setTextFormat(Qt::PlainText);
-        return out;
-    };
-    m_title = makeLabel();
+    m_title = makePlainLabel({}, "", header);
     m_title->setFont(Theme::font(1.1, QFont::DemiBold));
-    m_description = makeLabel();
-    m_description->setProperty("role", "muted");
-    m_score = makeLabel();
+    m_description = makePlainLabel({}, "muted", header);
+    m_score = makePlainLabel({}, "", header);
     m_score->setObjectName(QStringLiteral("recordedScore"));
     for (QWidget* part : std::initializer_list<QWidget*>{m_title, m_description, m_score, m_scoreBar})
         texts->addWidget(part);
@@ -76,10 +69,9 @@ void RunSummary::setRun(const std::shared_ptr<const lab::GuideView>& guide, Time
         column->setSpacing(2);
         auto* row = new QHBoxLayout;
         row->setSpacing(8);
-        auto* title = new WrapLabel(box);
-        title->setTextFormat(Qt::PlainText);
+        auto* title =
+            makePlainLabel(QStringLiteral("%1  %2").arg(i + 1).arg(sanitizeLine(guide->steps[i].title)), "", box);
         title->setFont(Theme::font(1, QFont::DemiBold));
-        title->setText(QStringLiteral("%1  %2").arg(i + 1).arg(sanitizeLine(guide->steps[i].title)));
         const auto startedAt = i < stepStarts.size() ? stepStarts[i] : zeroTime;
         auto* time = new QToolButton(box);
         time->setObjectName(QStringLiteral("recordedStep:%1").arg(i + 1));
@@ -121,9 +113,7 @@ void RunSummary::addStory(const drill::DrillFinding& finding, Time start, const 
         time->setText(labTime(at, start));
         time->setAccessibleDescription(sanitizeText(line.text));
         connect(time, &QToolButton::clicked, this, [this, exact] { Q_EMIT momentRequested(exact); });
-        auto* text = new WrapLabel(box);
-        text->setText(addBreakHints(sanitizeText(line.text)));
-        text->setProperty("role", line.isViolation ? "error" : "");
+        auto* text = makePlainLabel(addBreakHints(sanitizeText(line.text)), line.isViolation ? "error" : "", box);
         auto* row = new QHBoxLayout(box);
         row->setContentsMargins(0, 0, 0, 6);
         row->addWidget(time);
@@ -136,9 +126,8 @@ void RunSummary::addCause(const QString& explanation)
 {
     auto* heading = new QLabel(tr("Why"), m_list);
     heading->setProperty("role", "title");
-    auto* text = new WrapLabel(m_list);
+    auto* text = makePlainLabel(addBreakHints(explanation), "", m_list);
     text->setObjectName(QStringLiteral("findingCause"));
-    text->setText(addBreakHints(explanation));
     m_column->insertWidget(m_column->count() - 1, heading);
     m_column->insertWidget(m_column->count() - 1, text);
 }

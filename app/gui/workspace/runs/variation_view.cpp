@@ -30,9 +30,7 @@ VariationView::VariationView(QWidget* parent)
     setObjectName(QStringLiteral("variation"));
     m_topologyView->setReadOnly(true);
     m_topologyView->setMinimumSize(1, 1); // The view must not prevent the window from shrinking.
-    auto* column = new QVBoxLayout(this);
-    column->setContentsMargins(0, 0, 0, 0);
-    column->setSpacing(0);
+    auto* column = makeTightColumn(this);
     column->addWidget(makeHeader());
     column->addWidget(m_topologyView, 1);
     column->addWidget(makeHairline(this));
@@ -50,13 +48,11 @@ QWidget* VariationView::makeHeader()
     row->setContentsMargins(18, 10, 14, 10);
     auto* texts = new QVBoxLayout;
     texts->setSpacing(1);
-    for (auto** label : {&m_title, &m_summary, &m_details}) {
-        *label = new WrapLabel(header);
-        (*label)->setTextFormat(Qt::PlainText);
-        texts->addWidget(*label);
-    }
-    m_title->setProperty("role", "muted");
-    m_details->setProperty("role", "muted");
+    m_title = makePlainLabel({}, "muted", header);
+    m_summary = makePlainLabel({}, "", header);
+    m_details = makePlainLabel({}, "muted", header);
+    for (auto* label : {m_title, m_summary, m_details})
+        texts->addWidget(label);
     m_summary->setObjectName(QStringLiteral("variationSummary"));
     m_summary->setFont(Theme::font(1.38, QFont::DemiBold));
     row->addLayout(texts, 1);
