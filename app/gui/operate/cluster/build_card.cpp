@@ -180,8 +180,7 @@ QWidget* BuildCard::makePlacementControls()
     auto* container = new QWidget(this);
     auto* column = new QVBoxLayout(container);
     column->setContentsMargins(24, 10, 24, 0);
-    m_placementExplanation = new WrapLabel(container);
-    m_placementExplanation->setProperty("role", "muted");
+    m_placementExplanation = makePlainLabel({}, "muted", container);
     column->addWidget(box);
     column->addWidget(m_placementExplanation);
     return container;

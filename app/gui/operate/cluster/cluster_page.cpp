@@ -52,8 +52,7 @@ QWidget* makeProgressCard(const QString& text, const QString& cancelText, QWidge
     auto* cancel = new QPushButton(sanitizeLabel(cancelText), card);
     QObject::connect(cancel, &QPushButton::clicked, card, [card] { card->setEnabled(false); });
     QObject::connect(cancel, &QPushButton::clicked, card, &QObject::deleteLater);
-    auto* label = new WrapLabel(card);
-    label->setText(text);
+    auto* label = makePlainLabel(text, "", card);
     auto* column = new QVBoxLayout(card);
     column->setContentsMargins(24, 18, 24, 18);
     column->addWidget(label);
@@ -76,9 +75,7 @@ ClusterPage::ClusterPage(QWidget* parent)
     : QWidget(parent)
 {
     setObjectName(QStringLiteral("clusterPage"));
-    auto* column = new QVBoxLayout(this);
-    column->setContentsMargins(0, 0, 0, 0);
-    column->setSpacing(0);
+    auto* column = makeTightColumn(this);
     column->addWidget(makeTopBar());
     m_scroll = new QScrollArea(this);
     m_scroll->setWidgetResizable(true);

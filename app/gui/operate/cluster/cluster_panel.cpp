@@ -65,18 +65,16 @@ ClusterPanel::ClusterPanel(LabController& controller, QWidget* parent)
     , m_controller(controller)
 {
     setObjectName(QStringLiteral("guidePanel")); // replaces the guide and shares its style
-    auto* column = new QVBoxLayout(this);
-    column->setContentsMargins(0, 0, 0, 0);
-    column->setSpacing(0);
+    auto* column = makeTightColumn(this);
     column->addWidget(makeMissingFilesNote());
     auto* headRow = new QHBoxLayout;
     headRow->setContentsMargins(0, 10, 8, 2);
     auto* headBox = new QWidget(this);
     auto* head = new FlowLayout(headBox, 6, 4); // the counts wrap below a long heading
     headRow->addWidget(headBox);
-    m_heading = new QLabel(tr("Advice"), this);
-    m_heading->setProperty("role", "section");
-    head->addWidget(m_heading);
+    auto* heading = new QLabel(tr("Advice"), this);
+    heading->setProperty("role", "section");
+    head->addWidget(heading);
     for (const char* meaning : {"alert", "pending", "gossip"}) {
         auto* chip = new QLabel(this);
         chip->setProperty("meaning", QString::fromLatin1(meaning));
@@ -91,19 +89,16 @@ ClusterPanel::ClusterPanel(LabController& controller, QWidget* parent)
     m_column = new QVBoxLayout(m_list);
     m_column->setContentsMargins(12, 2, 8, 12);
     m_column->setSpacing(6);
-    m_noFindingsLabel = new WrapLabel(m_list);
+    m_noFindingsLabel = makePlainLabel({}, "muted", m_list);
     m_noFindingsLabel->setObjectName(QStringLiteral("noFindings"));
-    m_noFindingsLabel->setProperty("role", "muted");
     m_showHintsButton = new QPushButton(this);
     m_showHintsButton->setObjectName(QStringLiteral("showHints"));
-    m_notes = new WrapLabel(m_list);
+    m_notes = makePlainLabel({}, "muted", m_list);
     m_notes->setObjectName(QStringLiteral("clusterNotes"));
-    m_notes->setProperty("role", "muted");
     m_notes->setTextInteractionFlags(Qt::TextSelectableByMouse);
     m_notes->setContentsMargins(0, 6, 0, 0);
-    m_coverage = new WrapLabel(m_list);
+    m_coverage = makePlainLabel({}, "muted", m_list);
     m_coverage->setObjectName(QStringLiteral("coverage"));
-    m_coverage->setProperty("role", "muted");
     m_coverage->setTextInteractionFlags(Qt::TextSelectableByMouse);
     m_coverage->setContentsMargins(0, 6, 0, 0);
     m_noFindingsLabel->setContentsMargins(0, 2, 0, 2);
@@ -111,9 +106,8 @@ ClusterPanel::ClusterPanel(LabController& controller, QWidget* parent)
     m_showNotesButton->setObjectName(QStringLiteral("showNotes"));
     m_showNotesButton->setCheckable(true);
     connect(m_showNotesButton, &QPushButton::toggled, m_notes, &QWidget::setVisible);
-    m_timingNote = new WrapLabel(m_list);
+    m_timingNote = makePlainLabel({}, "muted", m_list);
     m_timingNote->setObjectName(QStringLiteral("timingNote"));
-    m_timingNote->setProperty("role", "muted");
     m_timingNote->setContentsMargins(0, 6, 0, 2);
     m_column->addLayout(headRow);
     m_column->addWidget(m_noFindingsLabel);
@@ -401,8 +395,7 @@ void ClusterPanel::addNotes()
 void ClusterPanel::highlightFinding(const FindingCard* card)
 {
     if (card == nullptr) { // fall back to the expanded card
-        const auto expanded =
-            std::ranges::find_if(m_cards, [](const FindingCard* candidate) { return candidate->isExpanded(); });
+        const auto expanded = std::ranges::find_if(m_cards, &FindingCard::isExpanded);
         card = expanded == m_cards.end() ? nullptr : *expanded;
     }
     if (card == nullptr || !m_snapshot || card->isRepaired())
@@ -430,8 +423,7 @@ void ClusterPanel::goToFinding(int direction)
         return;
     if (m_showHintsButton->isVisible())
         m_showHintsButton->click();
-    const auto expanded =
-        std::ranges::find_if(m_cards, [](const FindingCard* candidate) { return candidate->isExpanded(); });
+    const auto expanded = std::ranges::find_if(m_cards, &FindingCard::isExpanded);
     const auto count = m_cards.size();
     const auto currentIndex = expanded == m_cards.end() ? (direction > 0 ? -1 : count) : expanded - m_cards.begin();
     selectFinding(m_cards[(currentIndex + direction + count) % count]);

@@ -91,7 +91,6 @@ private:
     int m_generation = 0; ///< Incremented by each edit, so that the result of an older check is dropped.
     QTimer m_lintTimer;
     WrapLabel* m_timingNote = nullptr;
-    QLabel* m_heading = nullptr;
     QList<QLabel*> m_severityChips; ///< counts of errors, warnings and hints
     QScrollArea* m_scroll = nullptr;
     QWidget* m_list = nullptr;

@@ -62,8 +62,7 @@ void addMachineMenu(
         connectRedesignAction(submenu->addAction(sanitizeLabel(DesignText::tr("Take out of its zone"))),
             makeMoveChange(machine.name, {}), redesign);
     addRenameEntry(*submenu, machine.name, machine.name, redesign);
-    const bool isEmpty =
-        std::ranges::find(snapshot.nodes, machine.name, &lab::NodeView::machine) == snapshot.nodes.end();
+    const bool isEmpty = !std::ranges::contains(snapshot.nodes, machine.name, &lab::NodeView::machine);
     auto* removal = submenu->addAction(sanitizeLabel(
         isEmpty ? DesignText::tr("Remove the machine") : DesignText::tr("To remove it, move its nodes first")));
     removal->setEnabled(isEmpty);

@@ -30,9 +30,7 @@ FirePanel::FirePanel(LabController& controller, const tracking::NotificationHist
     , m_notifications(notifications)
 {
     setObjectName(QStringLiteral("inspectorPanel")); // shares the style of the inspector
-    auto* outer = new QVBoxLayout(this);
-    outer->setContentsMargins(0, 0, 0, 0);
-    outer->setSpacing(0);
+    auto* outer = makeTightColumn(this);
     auto* scroll = new QScrollArea(this);
     scroll->setWidgetResizable(true);
     scroll->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
@@ -60,8 +58,7 @@ FirePanel::FirePanel(LabController& controller, const tracking::NotificationHist
     m_forecastTimer.setInterval(forecastDelayMs);
     connect(&m_forecastTimer, &QTimer::timeout, this, &FirePanel::updateForecast);
     for (const auto key : {Qt::Key_Return, Qt::Key_Enter})
-        connect(new QShortcut(QKeySequence(Qt::CTRL | key), this, nullptr, nullptr, Qt::WidgetWithChildrenShortcut),
-            &QShortcut::activated, this, &FirePanel::fire);
+        new QShortcut(QKeySequence(Qt::CTRL | key), this, this, &FirePanel::fire, Qt::WidgetWithChildrenShortcut);
     connect(&Theme::instance(), &Theme::changed, this, &FirePanel::applyTheme);
     applyTheme();
     clear();
@@ -137,9 +134,8 @@ void FirePanel::makeForecast(QVBoxLayout* column)
         const int row = grid->rowCount();
         auto* label = new QLabel(name, m_forecastCard);
         label->setProperty("role", "muted");
-        value = new WrapLabel(m_forecastCard);
+        value = makeSelectableLabel({}, m_forecastCard);
         value->setAlignment(Qt::AlignRight | Qt::AlignTop);
-        value->setTextInteractionFlags(Qt::TextSelectableByMouse);
         grid->addWidget(label, row, 0, Qt::AlignTop);
         grid->addWidget(value, row, 1);
     };
@@ -182,9 +178,8 @@ void FirePanel::addFiredCard(const lab::FiredAlert& alert)
     subtitle->setText(labelsTextWithoutName(alert.labels));
     subtitle->setProperty("role", "muted");
     subtitle->setVisible(!subtitle->text().isEmpty());
-    auto* statusLabel = new WrapLabel(card);
+    auto* statusLabel = makePlainLabel({}, "muted", card);
     statusLabel->setObjectName(QStringLiteral("firedSince"));
-    statusLabel->setProperty("role", "muted");
     texts->addWidget(title);
     texts->addWidget(subtitle);
     texts->addWidget(statusLabel);

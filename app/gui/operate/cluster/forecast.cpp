@@ -118,8 +118,7 @@ AlertForecast forecastAlert(const AlertLabels& labels, const std::vector<std::st
     const lab::NodeView* sender = nullptr;
     for (const auto& node : snapshot.nodes) {
         const bool isUp = node.state == lab::NodeState::Running || node.state == lab::NodeState::Settling;
-        if (isUp && node.kind == lab::NodeKind::Alertmanager &&
-            std::ranges::find(alertmanagers, node.name) != alertmanagers.end() &&
+        if (isUp && node.kind == lab::NodeKind::Alertmanager && std::ranges::contains(alertmanagers, node.name) &&
             (sender == nullptr || node.position < sender->position))
             sender = &node;
     }
@@ -138,9 +137,7 @@ AlertForecast forecastAlert(const AlertLabels& labels, const std::vector<std::st
         bool groupExists = false;
         for (std::size_t i = 0; i < alerts.size() && !groupExists; ++i) {
             const auto other = model::labelsFromJson(alerts.at(i)["labels"]);
-            const auto matchingRoutes = tree->match(other);
-            groupExists =
-                std::ranges::find(matchingRoutes, route) != matchingRoutes.end() && route->groupLabels(other) == group;
+            groupExists = std::ranges::contains(tree->match(other), route) && route->groupLabels(other) == group;
         }
         const auto peerWait = peerTimeout * std::max(sender->position, 0);
         const auto first = spanText(seconds(route->options().groupWait + peerWait));

@@ -55,8 +55,7 @@ QWidget* OpenCard::makeDropArea()
     auto* errorLayout = new QVBoxLayout(m_errorBox);
     errorLayout->setContentsMargins(14, 10, 14, 10);
     errorLayout->setSpacing(3);
-    m_errorTitle = new WrapLabel(m_errorBox);
-    m_errorTitle->setProperty("role", "title");
+    m_errorTitle = makePlainLabel({}, "title", m_errorBox);
     m_errorReason = new WrapLabel(m_errorBox);
     m_errorReason->setObjectName(QStringLiteral("openError"));
     m_errorReason->setTextInteractionFlags(Qt::TextSelectableByMouse | Qt::TextSelectableByKeyboard);
@@ -67,11 +66,11 @@ QWidget* OpenCard::makeDropArea()
     m_filesButton = new QPushButton(tr("Choose files…"), m_dropArea);
     m_filesButton->setObjectName(QStringLiteral("chooseFiles"));
     m_filesButton->setToolTip(tr("Ctrl+O"));
-    m_folderButton = new QPushButton(tr("Choose a folder…"), m_dropArea);
-    m_folderButton->setObjectName(QStringLiteral("chooseFolder"));
+    auto* folderButton = new QPushButton(tr("Choose a folder…"), m_dropArea);
+    folderButton->setObjectName(QStringLiteral("chooseFolder"));
     buttons->addStretch(1);
     buttons->addWidget(m_filesButton);
-    buttons->addWidget(m_folderButton);
+    buttons->addWidget(folderButton);
     buttons->addStretch(1);
     column->addStretch(1);
     column->addWidget(m_icon);
@@ -82,7 +81,7 @@ QWidget* OpenCard::makeDropArea()
     column->addLayout(buttons);
     column->addStretch(1);
     connect(m_filesButton, &QPushButton::clicked, this, &OpenCard::chooseFilesRequested);
-    connect(m_folderButton, &QPushButton::clicked, this, &OpenCard::chooseFolderRequested);
+    connect(folderButton, &QPushButton::clicked, this, &OpenCard::chooseFolderRequested);
     return m_dropArea;
 }
 
@@ -98,8 +97,7 @@ QWidget* OpenCard::makeAssurances()
         auto* row = new QHBoxLayout;
         row->setSpacing(10);
         auto* checkMark = new QLabel(box);
-        auto* label = new WrapLabel(box);
-        label->setText(text);
+        auto* label = makePlainLabel(text, "", box);
         row->addWidget(checkMark, 0, Qt::AlignTop);
         row->addWidget(label, 1);
         column->addLayout(row);

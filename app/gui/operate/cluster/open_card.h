@@ -2,7 +2,6 @@
 
 #include <QFrame>
 
-class QBoxLayout;
 class QLabel;
 class QPushButton;
 
@@ -43,7 +42,6 @@ private:
     WrapLabel* m_errorTitle = nullptr;
     WrapLabel* m_errorReason = nullptr;
     QPushButton* m_filesButton = nullptr;
-    QPushButton* m_folderButton = nullptr;
     QList<QLabel*> m_checkMarks;
     bool m_isDragActive = false;
 };

@@ -1,16 +1,19 @@
 #include "gui/operate/cluster/source_file_dialog.h"
 
+#include "gui/inspector/configuration/pasted_text.h"
 #include "gui/inspector/configuration/yaml_highlighter.h"
 #include "gui/kit/theme/theme.h"
 #include "gui/kit/widgets/finding_card.h"
 #include "gui/kit/widgets/text/display_text.h"
-#include "gui/kit/widgets/wrap_label.h"
+#include "gui/kit/widgets/widget_factories.h"
 
 #include <QDialogButtonBox>
 #include <QPlainTextEdit>
 #include <QPushButton>
 #include <QTextBlock>
 #include <QVBoxLayout>
+
+#include <limits>
 
 namespace halab::app {
 
@@ -25,11 +28,9 @@ SourceFileDialog::SourceFileDialog(
     auto* column = new QVBoxLayout(this);
     column->setContentsMargins(20, 18, 20, 16);
     column->setSpacing(10);
-    auto* title = new WrapLabel(this);
-    title->setText(locationText(location));
+    auto* title = makePlainLabel(locationText(location), "", this);
     title->setFont(Theme::font(1.1, QFont::DemiBold));
-    auto* messageLabel = new WrapLabel(this);
-    messageLabel->setText(message);
+    auto* messageLabel = makePlainLabel(message, "", this);
     const int textWidth = width() - 2 * 20;
     for (auto* label : {title, messageLabel}) // otherwise their initial height is computed for a narrow width
         label->resize(textWidth, label->heightForWidth(textWidth));
@@ -68,19 +69,13 @@ QString sourceExcerpt(const OwnFiles& files, const SourceLocation& location)
     if (location.line <= 0 || text == files.texts().end())
         return {};
     const auto lines = QString::fromStdString(text->second).split(u'\n');
-    const auto indentOf = [](const QString& line) {
-        qsizetype spaces = 0;
-        while (spaces < line.size() && line[spaces] == u' ')
-            ++spaces;
-        return spaces;
-    };
     QStringList excerpt;
-    qsizetype indent = -1;
+    int indent = std::numeric_limits<int>::max();
     for (int line = std::max(1, location.line - 1); line <= location.line && line <= lines.size(); ++line) {
         const auto& text = lines[line - 1];
         if (text.trimmed().isEmpty())
             continue;
-        indent = indent < 0 ? indentOf(text) : std::min(indent, indentOf(text));
+        indent = std::min(indent, countLeadingSpaces(text));
         excerpt << QString::number(line) + u'\n' + text;
     }
     for (auto& line : excerpt)

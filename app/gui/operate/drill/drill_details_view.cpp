@@ -6,6 +6,7 @@
 #include "gui/kit/theme/theme.h"
 #include "gui/kit/widgets/finding_card.h"
 #include "gui/kit/widgets/text/display_text.h"
+#include "gui/kit/widgets/widget_factories.h"
 #include "gui/kit/widgets/wrap_label.h"
 #include "gui/operate/drill/drill_table.h"
 
@@ -77,19 +78,18 @@ void DrillDetailsView::showFinding(
         blocks << Block{sanitizeText(line.text), line.isViolation ? QStringLiteral("error") : QString(),
             time.toString(time.hour() > 0 ? QStringLiteral("h:mm:ss") : QStringLiteral("mm:ss"))};
     }
-    if (finding.isUnavoidable())
+    if (finding.isUnavoidable()) {
         blocks << Block{tr("This is expected of any pair"), sectionRole}
-               << Block{sanitizeText(describeExemption(finding.exemption))};
-    else if (const auto* cause = result.causeOf(index))
+               << Block{sanitizeText(describeExemption(finding.exemption))}
+               << Block{sanitizeText(explain::formatExerciseReference(keywordOf(finding.exemption))), mutedRole};
+    } else if (const auto* cause = result.causeOf(index)) {
         addCause(blocks, *cause);
-    else
+        blocks << Block{sanitizeText(explain::formatExerciseReference(cause->keyword)), mutedRole};
+    } else {
         blocks << Block{isDrillFinished ? tr("The drill ended before it found the cause.")
                                         : tr("The drill looks for the cause when all runs are done."),
             mutedRole};
-    if (finding.isUnavoidable())
-        blocks << Block{sanitizeText(explain::formatExerciseReference(keywordOf(finding.exemption))), mutedRole};
-    else if (const auto* cause = result.causeOf(index))
-        blocks << Block{sanitizeText(explain::formatExerciseReference(cause->keyword)), mutedRole};
+    }
     showBlocks(std::move(blocks));
 }
 
@@ -144,10 +144,8 @@ void DrillDetailsView::showBlocks(QList<Block> blocks)
     static const QRegularExpression digit(QStringLiteral("[1-9]")); // measure all digits as 0 so that times align
     QStringList accessibleLines;
     for (const auto& [text, role, prefix] : m_blocks) {
-        auto* label = new WrapLabel(body);
-        label->setText(addBreakHints(text));
+        auto* label = makeSelectableLabel(addBreakHints(text), body);
         label->setProperty("role", role);
-        label->setTextInteractionFlags(Qt::TextSelectableByMouse);
         label->setFocusPolicy(Qt::NoFocus);
         if (role == titleRole || role == codeRole)
             label->setFont(role == codeRole ? Theme::mono(12.0 / 13) : Theme::font(1.2, QFont::DemiBold));

@@ -72,9 +72,7 @@ DrillPage::DrillPage(QWidget* parent)
     body->addWidget(m_tabs);
     body->addLayout(row, 1);
     body->addWidget(makeFooter());
-    auto* column = new QVBoxLayout(this);
-    column->setContentsMargins(0, 0, 0, 0);
-    column->setSpacing(0);
+    auto* column = makeTightColumn(this);
     column->addWidget(m_header);
     column->addLayout(body, 1);
     connectSignals();
@@ -228,8 +226,7 @@ void DrillPage::connectSignals()
     connect(m_undoButton, &QPushButton::clicked, this, &DrillPage::undoRepair);
     connect(m_nextFindingButton, &QPushButton::clicked, this, [this] { goToFinding(1); });
     const auto addShortcut = [this](const QKeySequence& keys, auto action) {
-        connect(new QShortcut(keys, this, nullptr, nullptr, Qt::WidgetWithChildrenShortcut), &QShortcut::activated,
-            this, action);
+        new QShortcut(keys, this, this, action, Qt::WidgetWithChildrenShortcut);
     };
     addShortcut(Qt::Key_F8, [this] { goToFinding(1); });
     addShortcut(Qt::SHIFT | Qt::Key_F8, [this] { goToFinding(-1); });

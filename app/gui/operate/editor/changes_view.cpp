@@ -5,6 +5,7 @@
 #include "gui/inspector/configuration/line_difference.h"
 #include "gui/kit/theme/theme.h"
 #include "gui/kit/widgets/text/display_text.h"
+#include "gui/kit/widgets/widget_factories.h"
 #include "gui/kit/widgets/wrap_label.h"
 #include "gui/operate/cluster/node_changes.h"
 
@@ -108,11 +109,10 @@ void appendFlagChanges(ShownLines& out, const ChangesView::Content& content)
 
 ChangesView::ChangesView(QWidget* parent)
     : QWidget(parent)
-    , m_heading(new WrapLabel(this))
+    , m_heading(makePlainLabel({}, "title", this))
     , m_lines(new QPlainTextEdit(this))
 {
     m_heading->setObjectName(QStringLiteral("changesHeading"));
-    m_heading->setProperty("role", "title");
     m_lines->setAccessibleName(tr("Changed lines"));
     m_lines->setReadOnly(true);
     m_lines->setTabChangesFocus(true);

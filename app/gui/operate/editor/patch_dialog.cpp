@@ -5,7 +5,7 @@
 #include "common/plain_text.h"
 #include "gui/kit/theme/theme.h"
 #include "gui/kit/widgets/text/display_text.h"
-#include "gui/kit/widgets/wrap_label.h"
+#include "gui/kit/widgets/widget_factories.h"
 #include "gui/operate/pair/pair_summary_view.h"
 #include "gui/operate/pair/patch_buttons.h"
 
@@ -52,14 +52,14 @@ PatchDialog::PatchDialog(const FilePatch& patch, const pairing::DesignPatch& not
     setWindowTitle(tr("Apply to my files"));
     setAttribute(Qt::WA_DeleteOnClose);
     auto* column = new QVBoxLayout(this);
-    const auto addText = [&](WrapLabel* label, const char* name, const QString& text, const char* role) {
+    const auto addText = [&](const char* name, const QString& text, const char* role) {
+        auto* label = makePlainLabel(addBreakHints(text), role, this);
         label->setObjectName(QString::fromLatin1(name));
-        label->setText(addBreakHints(text));
-        label->setProperty("role", role);
         column->addWidget(label);
         label->setVisible(!text.isEmpty());
+        return label;
     };
-    addText(new WrapLabel(this), "patchHeading",
+    addText("patchHeading",
         !hasChanges ? tr("There is nothing to change in your files.")
             : canWrite
             ? tr("These lines change in %1. Afterwards, reload your servers, or restart those with new flags.")
@@ -68,7 +68,7 @@ PatchDialog::PatchDialog(const FilePatch& patch, const pairing::DesignPatch& not
         "title");
     if (hasChanges)
         column->addWidget(makeDiffView(patch.toMaskedDiff(), this), 1);
-    addText(new WrapLabel(this), "patchOmissions",
+    addText("patchOmissions",
         notes.omissions.empty() ? QString()
                                 : tr("Not in the patch:") + sanitizeText("\n• " + joined(notes.omissions, "\n• ")),
         "pending");
@@ -79,8 +79,7 @@ PatchDialog::PatchDialog(const FilePatch& patch, const pairing::DesignPatch& not
         scroll->setWidget(makePairSummaryView(notes.pair, scroll));
         column->addWidget(scroll, 1);
     }
-    auto* status = new WrapLabel(this);
-    addText(status, "patchError", {}, "error");
+    auto* status = addText("patchError", {}, "error");
     const auto showStatus = [status](const QString& message, const QString& role) {
         status->setText(addBreakHints(message));
         setLook(status, "role", role);

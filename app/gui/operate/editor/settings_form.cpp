@@ -31,8 +31,8 @@ SettingsForm::SettingsForm(std::function<RoutingPtr()> currentRouting, QWidget* 
     , m_scroll(new QScrollArea(this))
     , m_rowColumn(new QVBoxLayout)
     , m_replicas(new ComboBox(this))
-    , m_effect(new WrapLabel(this))
-    , m_error(new WrapLabel(this))
+    , m_effect(makePlainLabel({}, "title", this))
+    , m_error(makePlainLabel({}, "error", this))
     , m_losses(new WrapLabel(this))
     , m_message(new QPlainTextEdit(this))
     , m_lines(new ChangesView(this))
@@ -42,9 +42,7 @@ SettingsForm::SettingsForm(std::function<RoutingPtr()> currentRouting, QWidget* 
     m_replicas->setAccessibleName(tr("Replicas to change"));
     m_replicas->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
     m_effect->setObjectName(QStringLiteral("formEffect"));
-    m_effect->setProperty("role", "title");
     m_error->setObjectName(QStringLiteral("formError"));
-    m_error->setProperty("role", "error");
     m_losses->setObjectName(QStringLiteral("formLosses"));
     m_message->setObjectName(QStringLiteral("testMessage"));
     m_message->setAccessibleName(tr("Message of the test alert"));
@@ -68,9 +66,7 @@ SettingsForm::SettingsForm(std::function<RoutingPtr()> currentRouting, QWidget* 
     m_scroll->setFrameShape(QFrame::NoFrame);
     m_scroll->setFocusPolicy(Qt::NoFocus);
     m_scroll->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
-    auto* column = new QVBoxLayout(this);
-    column->setContentsMargins(0, 0, 0, 0);
-    column->setSpacing(0);
+    auto* column = makeTightColumn(this);
     column->addWidget(m_scroll, 1);
     column->addWidget(makeHairline(this));
     auto* warnings = new QVBoxLayout;

@@ -202,14 +202,12 @@ std::optional<lab::DesignLink> TopologyEditor::linkAt(const Drag& drag, const QP
 
 std::optional<lab::DesignEdit> TopologyEditor::findDrop(const Drag& drag, DragPicture& picture) const
 {
-    const auto& nodes = m_view.snapshot()->nodes;
-    const auto own = std::ranges::find(nodes, drag.node, &lab::NodeView::name);
-    const auto other = std::ranges::find(nodes, m_view.nodeAt(picture.position).toStdString(), &lab::NodeView::name);
+    const auto* own = m_view.snapshot()->node(drag.node);
+    const auto* other = m_view.snapshot()->node(m_view.nodeAt(picture.position).toStdString());
     picture.label = sanitizeLine(drag.node);
-    if (own == nodes.end() || !QRectF(m_view.rect()).contains(picture.position))
+    if (!own || !QRectF(m_view.rect()).contains(picture.position))
         return std::nullopt;
-    const bool isOnOtherCard = other != nodes.end() && other != own,
-               isOnSibling = isOnOtherCard && other->kind == own->kind;
+    const bool isOnSibling = other && other != own && other->kind == own->kind;
     for (const auto& link : drag.isFromHandle ? drag.possibleLinks : std::vector<lab::DesignLink>())
         picture.validEnds.push_back(otherEndOf(link, drag.node));
     if (const auto link = linkAt(drag, picture.position); link && (drag.isFromHandle || !isOnSibling)) {

@@ -1,6 +1,7 @@
 #include "gui/operate/export/annotated_file_view.h"
 
 #include "base/i18n.h"
+#include "gui/inspector/configuration/pasted_text.h"
 #include "gui/inspector/configuration/yaml_highlighter.h"
 #include "gui/kit/theme/theme.h"
 #include "gui/kit/widgets/text/display_text.h"
@@ -98,10 +99,7 @@ AnnotatedFileView::AnnotatedFileView(QWidget* parent)
         if (hasFocus())
             highlightAnnotation(annotationAt(m_lineOfBlock.value(textCursor().blockNumber(), -1)));
     });
-    connect(&Theme::instance(), &Theme::changed, this, [this] {
-        rebuildDocument();
-        updateViewportMargins();
-    });
+    connect(&Theme::instance(), &Theme::changed, this, &AnnotatedFileView::rebuildDocument);
 }
 
 void AnnotatedFileView::show(const QString& path, const deploy::AnnotatedLines& lines, bool isNew)
@@ -131,7 +129,6 @@ void AnnotatedFileView::show(const QString& path, const deploy::AnnotatedLines& 
     }
     setAccessibleName(path);
     rebuildDocument();
-    updateViewportMargins();
     verticalScrollBar()->setValue(0);
 }
 
@@ -139,7 +136,6 @@ void AnnotatedFileView::setReasonsShown(bool shown)
 {
     m_showsAnnotations = shown;
     rebuildDocument();
-    updateViewportMargins();
 }
 
 QString AnnotatedFileView::accessibleText(const Annotation& annotation) const
@@ -187,9 +183,9 @@ void AnnotatedFileView::rebuildDocument()
     const bool isMarkdown = m_path.endsWith(QStringLiteral(".md"));
     for (int line = 0; line < m_lines.size(); ++line) {
         const auto& text = m_lines[line];
-        const auto indent = std::ranges::find_if_not(text, [](QChar c) { return c == u' '; }) - text.begin();
+        const int indent = countLeadingSpaces(text);
         QTextBlockFormat format; // wrapped lines get a hanging indent
-        format.setLeftMargin(qreal(spaceWidth) * (int(indent) + hangingIndentSpaces));
+        format.setLeftMargin(qreal(spaceWidth) * (indent + hangingIndentSpaces));
         format.setTextIndent(-format.leftMargin());
         format.setLineHeight(3, QTextBlockFormat::LineDistanceHeight);
         m_blockOfLine << int(m_lineOfBlock.size());
@@ -197,7 +193,7 @@ void AnnotatedFileView::rebuildDocument()
         if (const int annotation = annotationAt(line); m_showsAnnotations && !m_hadReasonColumn && annotation >= 0 &&
             m_annotations[annotation].last == line && !m_annotations[annotation].reason.isEmpty()) {
             QTextBlockFormat reasonFormat;
-            reasonFormat.setLeftMargin(qreal(spaceWidth) * (int(indent) + hangingIndentSpaces));
+            reasonFormat.setLeftMargin(qreal(spaceWidth) * (indent + hangingIndentSpaces));
             reasonFormat.setBottomMargin(4);
             reasonFormat.setProperty(isReasonProperty, true);
             add(m_annotations[annotation].reason, reasonFormat, reason, -1);
@@ -208,10 +204,6 @@ void AnnotatedFileView::rebuildDocument()
     if (isYaml(m_path))
         new FileHighlighter(document());
     moveCursor(QTextCursor::Start);
-}
-
-void AnnotatedFileView::updateViewportMargins()
-{
     setViewportMargins(gutterWidth(), 0, hasReasonColumn() ? reasonColumnWidth * Theme::letter() : 0, 0);
     positionMarginWidgets();
 }
@@ -231,10 +223,8 @@ void AnnotatedFileView::positionMarginWidgets()
 void AnnotatedFileView::resizeEvent(QResizeEvent* event)
 {
     QTextEdit::resizeEvent(event);
-    if (hasReasonColumn() != m_hadReasonColumn) {
+    if (hasReasonColumn() != m_hadReasonColumn)
         rebuildDocument();
-        updateViewportMargins();
-    }
     positionMarginWidgets();
 }
 

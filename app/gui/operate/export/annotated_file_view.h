@@ -36,7 +36,6 @@ public:
         /// True if the export modified these lines, false if it added them.
         bool isChanged = false;
     };
-    const QList<Annotation>& annotations() const { return m_annotations; }
     /// Describes an annotation for screen readers: "lines 5 to 6, added. Without it …"
     QString accessibleText(const Annotation& annotation) const;
 
@@ -48,10 +47,7 @@ protected:
     QMimeData* createMimeDataFromSelection() const override;
 
 private:
-    friend class TextMargin;
-
     void rebuildDocument();
-    void updateViewportMargins();
     void positionMarginWidgets();
     bool hasReasonColumn() const;
     int gutterWidth() const;

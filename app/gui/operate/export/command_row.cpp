@@ -2,7 +2,7 @@
 
 #include "gui/kit/theme/theme.h"
 #include "gui/kit/widgets/text/display_text.h"
-#include "gui/kit/widgets/wrap_label.h"
+#include "gui/kit/widgets/widget_factories.h"
 
 #include <QClipboard>
 #include <QGuiApplication>
@@ -15,9 +15,8 @@ CommandRow::CommandRow(const std::string& command, QWidget* parent)
     : QWidget(parent)
 {
     const QString text = sanitizeText(command);
-    auto* code = new WrapLabel(this);
+    auto* code = makePlainLabel({}, "code", this);
     code->setObjectName(QStringLiteral("exportCommand"));
-    code->setProperty("role", "code");
     code->setFont(Theme::mono());
     connect(&Theme::instance(), &Theme::changed, code, [code] { code->setFont(Theme::mono()); });
     code->setText(addBreakHints(text));

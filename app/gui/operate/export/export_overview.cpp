@@ -55,13 +55,13 @@ ExportOverview::ExportOverview(QWidget* parent)
     m_valuesSection = addSection({});
     m_valuesTitle = m_valuesSection->findChild<WrapLabel*>();
     m_valuesSection->layout()->addWidget(m_values = new MissingValueList(m_valuesSection));
-    m_valuesSection->layout()->addWidget(m_secretsHint = new WrapLabel(m_valuesSection));
-    m_secretsHint->setProperty("role", "muted");
-    m_secretsHint->setText(tr("After saving, run these commands in the folder, with your secret in place of VALUE."));
+    m_secretsHint =
+        makePlainLabel(tr("After saving, run these commands in the folder, with your secret in place of VALUE."),
+            "muted", m_valuesSection);
+    m_valuesSection->layout()->addWidget(m_secretsHint);
     m_installSection = addSection(tr("Install"));
-    m_installSection->layout()->addWidget(m_folderLabel = new WrapLabel(m_installSection));
+    m_installSection->layout()->addWidget(m_folderLabel = makeSelectableLabel({}, m_installSection));
     m_folderLabel->setObjectName(QStringLiteral("exportFolder"));
-    m_folderLabel->setTextInteractionFlags(Qt::TextSelectableByMouse);
     m_installSection->layout()->addWidget(m_prerequisites = makeRunbookLabel({}, m_installSection));
     m_prerequisites->setProperty("role", "muted");
     m_installSection->layout()->addWidget(m_installation = new VerificationList(m_installSection));

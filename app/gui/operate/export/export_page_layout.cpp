@@ -61,9 +61,7 @@ ExportPage::ExportPage(QWidget* parent)
     : QWidget(parent)
 {
     setObjectName(QStringLiteral("exportPage"));
-    auto* column = new QVBoxLayout(this);
-    column->setContentsMargins(0, 0, 0, 0);
-    column->setSpacing(0);
+    auto* column = makeTightColumn(this);
     column->addWidget(makeTopBar());
     m_tabs = new TabStrip(this);
     m_tabs->setObjectName(QStringLiteral("exportParts"));
@@ -90,8 +88,7 @@ ExportPage::ExportPage(QWidget* parent)
     connect(m_viewModeTabs, &TabStrip::currentChanged, this,
         [this](const QString& id) { m_fileView->setReasonsShown(id == QStringLiteral("reasons")); });
     const auto addShortcut = [this](const QKeySequence& keys, auto action) {
-        connect(new QShortcut(keys, this, nullptr, nullptr, Qt::WidgetWithChildrenShortcut), &QShortcut::activated,
-            this, action);
+        new QShortcut(keys, this, this, action, Qt::WidgetWithChildrenShortcut);
     };
     addShortcut(QKeySequence::Save, [this] { m_saveButton->click(); });
     const auto goToAnnotation = [this](int direction) {

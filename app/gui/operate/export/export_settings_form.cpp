@@ -50,8 +50,8 @@ ExportSettingsForm::ExportSettingsForm(QWidget* parent)
     m_targets->setObjectName(QStringLiteral("exportTargets"));
     QList<PairList::Row> rows;
     for (const auto& target : exports::exportTargets())
-        rows.append({.id = QString::fromUtf8(target.name.data(), qsizetype(target.name.size())),
-            .text = QString::fromUtf8(target.name.data(), qsizetype(target.name.size())),
+        rows.append({.id = QString::fromUtf8(target.name),
+            .text = QString::fromUtf8(target.name),
             .detail = QString::fromStdString(I18n::tr(std::string(target.description).c_str()))});
     m_targets->show(rows);
     m_targets->setCurrent(QStringLiteral("compose"));
@@ -110,9 +110,8 @@ ExportSettingsForm::ExportSettingsForm(QWidget* parent)
     column->addSpacing(6);
     column->addWidget(m_noSamplesBox);
 
-    m_errorLabel = new WrapLabel(this);
+    m_errorLabel = makePlainLabel({}, "error", this);
     m_errorLabel->setObjectName(QStringLiteral("exportMistake"));
-    m_errorLabel->setProperty("role", "error");
     m_errorLabel->hide();
     column->addWidget(m_errorLabel);
 

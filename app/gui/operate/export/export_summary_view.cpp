@@ -2,6 +2,7 @@
 
 #include "base/text.h"
 #include "gui/kit/widgets/text/display_text.h"
+#include "gui/kit/widgets/widget_factories.h"
 #include "gui/kit/widgets/wrap_label.h"
 #include "gui/operate/verdict/verdict_view.h"
 
@@ -60,9 +61,7 @@ void ExportSummaryView::setLines(const std::vector<exports::ExportSummaryLine>& 
 {
     qDeleteAll(findChildren<WrapLabel*>(Qt::FindDirectChildrenOnly));
     const auto addLabel = [this](const std::string& text, const char* role) {
-        auto* label = new WrapLabel(this);
-        label->setProperty("role", role);
-        label->setText(sanitizeText(text));
+        auto* label = makePlainLabel(sanitizeText(text), role, this);
         label->setTextInteractionFlags(Qt::TextSelectableByMouse);
         m_column->addWidget(label);
         label->show();

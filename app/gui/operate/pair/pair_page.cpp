@@ -131,9 +131,7 @@ PairPage::PairPage(QWidget* parent)
     , m_diff(new AnnotatedFileView(this))
 {
     setObjectName(QStringLiteral("pairPage"));
-    auto* column = new QVBoxLayout(this);
-    column->setContentsMargins(0, 0, 0, 0);
-    column->setSpacing(0);
+    auto* column = makeTightColumn(this);
     column->addWidget(makeTopBar());
     m_picture->setAccessibleName(tr("Topology of the pair"));
     m_fileList = new WrapLabel(this);
@@ -153,9 +151,8 @@ PairPage::PairPage(QWidget* parent)
     m_side->addWidget(m_form = makeForm(panel));
     m_side->addWidget(m_status = new WrapLabel(panel));
     m_status->setObjectName(QStringLiteral("pairStatus"));
-    m_side->addWidget(m_omissions = new WrapLabel(panel));
+    m_side->addWidget(m_omissions = makePlainLabel({}, "pending", panel));
     m_omissions->setObjectName(QStringLiteral("pairOmissions"));
-    m_omissions->setProperty("role", "pending");
     m_side->addStretch(1);
     scroll->setWidget(panel);
     m_body = new QHBoxLayout;
@@ -165,8 +162,7 @@ PairPage::PairPage(QWidget* parent)
     m_updateTimer.setSingleShot(true);
     m_updateTimer.setInterval(std::chrono::milliseconds{500}); // until the user stops typing
     connect(&m_updateTimer, &QTimer::timeout, this, &PairPage::startUpdate);
-    connect(new QShortcut(Qt::Key_Escape, this, nullptr, nullptr, Qt::WidgetWithChildrenShortcut),
-        &QShortcut::activated, this, &PairPage::backRequested);
+    new QShortcut(Qt::Key_Escape, this, this, &PairPage::backRequested, Qt::WidgetWithChildrenShortcut);
     connect(m_buttons, &PatchButtons::failed, this, [this, scroll](const QString& message) {
         showStatus(message, "error");
         scroll->ensureWidgetVisible(m_status);

@@ -4,6 +4,7 @@
 #include "deploy/pair_files.h"
 #include "gui/kit/theme/theme.h"
 #include "gui/kit/widgets/text/display_text.h"
+#include "gui/kit/widgets/widget_factories.h"
 #include "gui/kit/widgets/wrap_label.h"
 #include "gui/operate/verdict/verdict_rows.h"
 
@@ -35,30 +36,23 @@ public:
         if (!result.rollout.empty())
             addHeading(tr("Then"));
         if (result.files.contains(deploy::pairStepsFileName))
-            m_column->addWidget(makeLabel(
-                tr("The patch saves these steps in %1.").arg(QLatin1String(deploy::pairStepsFileName)), "muted"));
+            addLabel(tr("The patch saves these steps in %1.").arg(QLatin1String(deploy::pairStepsFileName)), "muted");
         for (int number = 0; const pairing::RolloutStep& step : result.rollout) {
-            m_column->addWidget(makeLabel(sanitizeLine(std::to_string(++number) + ". " +
-                                              (step.machine.empty() ? "" : step.machine + ": ") + step.text),
-                ""));
+            addLabel(sanitizeLine(std::to_string(++number) + ". " + (step.machine.empty() ? "" : step.machine + ": ") +
+                         step.text),
+                "");
             if (const auto commands = formatCommands(step); !commands.empty())
                 addCommands(commands);
         }
     }
 
 private:
-    WrapLabel* makeLabel(const QString& text, const char* role)
-    {
-        auto* label = new WrapLabel(this);
-        label->setText(text);
-        label->setProperty("role", role);
-        return label;
-    }
+    void addLabel(const QString& text, const char* role) { m_column->addWidget(makePlainLabel(text, role, this)); }
 
     void addHeading(const QString& title)
     {
         m_column->addSpacing(Theme::letter() / 2);
-        m_column->addWidget(makeLabel(title, "section"));
+        addLabel(title, "section");
     }
 
     void addSection(const QString& title, const std::vector<std::string>& items, const char* role)
@@ -66,21 +60,21 @@ private:
         if (!items.empty())
             addHeading(title);
         for (const std::string& item : items)
-            m_column->addWidget(makeLabel(sanitizeLine(item), role));
+            addLabel(sanitizeLine(item), role);
     }
 
     void addVerdict(const pairing::PairResult& result)
     {
         addHeading(tr("Tried in a simulation"));
-        WrapLabel* sentence = makeLabel(sanitizeLine(result.verdict.sentence), "");
+        WrapLabel* sentence = makePlainLabel(sanitizeLine(result.verdict.sentence), "", this);
         sentence->setProperty("role", roleOfTone(result.verdict.tone));
         m_column->addWidget(sentence);
         for (const std::string& weakSpot : describeWeakSpots(result))
-            m_column->addWidget(makeLabel(sanitizeLine(weakSpot), ""));
+            addLabel(sanitizeLine(weakSpot), "");
         auto* rows = new VerdictRows(this);
         m_column->addWidget(rows);
         rows->setRows(result.verdict, &result.verdictToday);
-        m_column->addWidget(makeLabel(sanitizeLine(result.verdict.scope), "muted"));
+        addLabel(sanitizeLine(result.verdict.scope), "muted");
     }
 
     /// A label would add invisible characters to what the user copies.

@@ -4,7 +4,7 @@
 #include "gui/kit/platform/files.h"
 #include "gui/kit/theme/theme.h"
 #include "gui/kit/widgets/text/display_text.h"
-#include "gui/kit/widgets/wrap_label.h"
+#include "gui/kit/widgets/widget_factories.h"
 #include "share/link_text.h"
 
 #include <QClipboard>
@@ -32,9 +32,9 @@ void askForLink(QWidget* window, const std::function<void(const QString& text)>&
     dialog->setAttribute(Qt::WA_DeleteOnClose);
     dialog->setObjectName(QStringLiteral("pasteLink"));
     dialog->setWindowTitle(PasteText::tr("Open a link"));
-    auto* messageLabel = new WrapLabel(dialog);
+    auto* messageLabel =
+        makePlainLabel(PasteText::tr("Paste a link of HA Lab. Line breaks in it do no harm."), "", dialog);
     messageLabel->setObjectName(QStringLiteral("pasteSays"));
-    messageLabel->setText(PasteText::tr("Paste a link of HA Lab. Line breaks in it do no harm."));
     auto* field = new QPlainTextEdit(dialog);
     field->setProperty("kind", "field");
     field->setAccessibleName(PasteText::tr("Link"));

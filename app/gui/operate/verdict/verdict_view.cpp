@@ -5,6 +5,7 @@
 #include "gui/kit/theme/theme.h"
 #include "gui/kit/widgets/flow_layout.h"
 #include "gui/kit/widgets/text/display_text.h"
+#include "gui/kit/widgets/widget_factories.h"
 #include "gui/kit/widgets/wrap_label.h"
 #include "gui/operate/verdict/verdict_rows.h"
 
@@ -18,16 +19,14 @@ namespace halab::app {
 VerdictView::VerdictView(QWidget* parent)
     : QWidget(parent)
     , m_sentence(new WrapLabel(this))
-    , m_caveats(new WrapLabel(this))
-    , m_scope(new WrapLabel(this))
+    , m_caveats(makePlainLabel({}, "muted", this))
+    , m_scope(makePlainLabel({}, "muted", this))
     , m_rows(new VerdictRows(this))
     , m_column(new QVBoxLayout(this))
 {
     m_sentence->setObjectName(QStringLiteral("verdictSentence"));
     m_caveats->setObjectName(QStringLiteral("verdictCaveats"));
     m_scope->setObjectName(QStringLiteral("verdictScope"));
-    m_caveats->setProperty("role", "muted");
-    m_scope->setProperty("role", "muted");
     m_column->setContentsMargins(0, 8, 0, 0);
     m_column->setSpacing(6);
     for (QWidget* widget : std::initializer_list<QWidget*>{m_sentence, m_rows, m_caveats, m_scope})
@@ -83,10 +82,7 @@ QWidget* VerdictView::makeCard(const Card& card, std::size_t problem)
     column->setContentsMargins(12, 10, 12, 10);
     column->setSpacing(4);
     const auto addText = [&](const QString& text, const char* role) {
-        auto* label = new WrapLabel(frame);
-        label->setText(addBreakHints(text));
-        label->setProperty("role", role);
-        column->addWidget(label);
+        column->addWidget(makePlainLabel(addBreakHints(text), role, frame));
     };
     addText(card.title, "title");
     addText(card.cause, "");

@@ -30,7 +30,7 @@ OpenRunningDialog::OpenRunningDialog(QWidget* parent)
     , m_addresses(new QPlainTextEdit(this))
     , m_httpConfigFile(new QLineEdit(this))
     , m_discoverCheckBox(new CheckBox(tr("Also ask the &servers that these name"), this))
-    , m_errorLabel(new WrapLabel(this))
+    , m_errorLabel(makePlainLabel({}, "error", this))
 {
     constexpr int margin = 22, widthInFontUnits = 42, lines = 5;
     setObjectName(QStringLiteral("openRunning"));
@@ -39,9 +39,8 @@ OpenRunningDialog::OpenRunningDialog(QWidget* parent)
     auto* column = new QVBoxLayout(this);
     column->setContentsMargins(margin, 18, margin, 16);
     column->setSpacing(12);
-    auto* title = new WrapLabel(this);
+    auto* title = makePlainLabel(tr("Open a running cluster"), "", this);
     title->setFont(Theme::font(1.2, QFont::DemiBold));
-    title->setText(tr("Open a running cluster"));
     auto* description = makePlainLabel(
         tr("Enter the addresses of your Prometheus servers and Alertmanagers, one on each line. HA Lab only "
            "reads from them: it sends a few GET requests a second and changes nothing."),
@@ -58,7 +57,6 @@ OpenRunningDialog::OpenRunningDialog(QWidget* parent)
     form->addRow(tr("&Addresses"), m_addresses);
     form->addRow(QString(), m_discoverCheckBox);
     form->addRow(tr("&HTTP client file"), m_httpConfigFile);
-    m_errorLabel->setProperty("role", "error");
     m_errorLabel->setObjectName(QStringLiteral("runningFault"));
     m_errorLabel->hide();
     auto* buttons = new QDialogButtonBox(QDialogButtonBox::Cancel, this);

@@ -18,26 +18,18 @@ WatchLink::WatchLink(QObject* parent)
         if (generation == m_generation)
             Q_EMIT snapshotChanged(m_snapshot = snapshot);
     });
-    connect(m_worker, &WatchWorker::eventsReady, this, [this](const lab::EventBatch& events, quint64 generation) {
-        if (generation == m_generation)
-            Q_EMIT eventsArrived(events);
-    });
-    connect(m_worker, &WatchWorker::logFailed, this, [this](const QString& error, quint64 generation) {
-        if (generation == m_generation)
-            Q_EMIT logFailed(error);
-    });
-    connect(m_worker, &WatchWorker::copied, this, [this](const QString& folder, quint64 generation) {
-        if (generation == m_generation)
-            Q_EMIT copied(folder);
-    });
-    connect(m_worker, &WatchWorker::copiedForDrill, this, [this](const verdict::DrillInput& input, quint64 generation) {
-        if (generation == m_generation)
-            Q_EMIT copiedForDrill(input);
-    });
-    connect(m_worker, &WatchWorker::copyFailed, this, [this](const QString& error, quint64 generation) {
-        if (generation == m_generation)
-            Q_EMIT copyFailed(error);
-    });
+    const auto forwardUnlessStale = [this]<class Value>(void (WatchWorker::*source)(const Value&, quint64),
+                                        void (WatchLink::*signal)(const Value&)) {
+        connect(m_worker, source, this, [this, signal](const Value& value, quint64 generation) {
+            if (generation == m_generation)
+                (this->*signal)(value);
+        });
+    };
+    forwardUnlessStale(&WatchWorker::eventsReady, &WatchLink::eventsArrived);
+    forwardUnlessStale(&WatchWorker::logFailed, &WatchLink::logFailed);
+    forwardUnlessStale(&WatchWorker::copied, &WatchLink::copied);
+    forwardUnlessStale(&WatchWorker::copiedForDrill, &WatchLink::copiedForDrill);
+    forwardUnlessStale(&WatchWorker::copyFailed, &WatchLink::copyFailed);
     m_thread.setObjectName(QStringLiteral("watch"));
     m_thread.start();
 }

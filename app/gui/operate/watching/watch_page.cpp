@@ -4,6 +4,7 @@
 #include "gui/kit/theme/theme.h"
 #include "gui/kit/widgets/text/display_text.h"
 #include "gui/kit/widgets/text/elided_label.h"
+#include "gui/kit/widgets/widget_factories.h"
 #include "gui/operate/watching/watch_summary.h"
 #include "gui/views/events/events_panel.h"
 #include "gui/workspace/panes/lab_panes.h"
@@ -32,9 +33,7 @@ WatchPage::WatchPage(QWidget* parent)
     buildHeader();
     m_panes->setReadOnly();
     m_panes->panes()->setGuideTitle(tr("Servers"));
-    auto* column = new QVBoxLayout(this);
-    column->setContentsMargins(0, 0, 0, 0);
-    column->setSpacing(0);
+    auto* column = makeTightColumn(this);
     column->addWidget(m_header);
     column->addWidget(m_panes->panes(), 1);
     connect(&m_link, &LabAccess::snapshotChanged, this, &WatchPage::showSnapshot);
@@ -61,8 +60,7 @@ WatchPage::WatchPage(QWidget* parent)
     });
     connect(m_summary, &WatchSummary::addLogRequested, this, &WatchPage::chooseLog);
     connect(m_summary, &WatchSummary::storyRequested, this, [this] { Q_EMIT storyRequested(m_logPaths); });
-    connect(new QShortcut(Qt::Key_Escape, this, nullptr, nullptr, Qt::WidgetWithChildrenShortcut),
-        &QShortcut::activated, this, &WatchPage::backRequested);
+    new QShortcut(Qt::Key_Escape, this, this, &WatchPage::backRequested, Qt::WidgetWithChildrenShortcut);
     connect(&Theme::instance(), &Theme::changed, this, &WatchPage::applyTheme);
     applyTheme();
 }

@@ -15,13 +15,9 @@ namespace halab::app {
 
 namespace {
 
-WrapLabel* addText(QVBoxLayout* column, const QString& text, const char* role = nullptr)
+WrapLabel* addText(QVBoxLayout* column, const QString& text, const char* role = "")
 {
-    auto* label = new WrapLabel(column->parentWidget());
-    label->setTextFormat(Qt::PlainText);
-    label->setText(text);
-    if (role != nullptr)
-        label->setProperty("role", role);
+    auto* label = makePlainLabel(text, role, column->parentWidget());
     column->addWidget(label);
     return label;
 }

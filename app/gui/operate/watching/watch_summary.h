@@ -9,7 +9,6 @@
 #include <QStringList>
 
 class QPushButton;
-class QVBoxLayout;
 
 namespace halab::app {
 
