@@ -1,6 +1,6 @@
 #pragma once
 
-// Converts the log of a running, real Alertmanager into events of its node (see program_log.h). The explain module
+// Converts the log of a running, real Alertmanager into events of its node (see program_node.h). The explain module
 // parses the lines. This class adds facts that only the lab knows: the host names, and what the receivers got. It also
 // concludes that a flush sent nothing if no send attempt is logged before a deadline.
 
