@@ -90,7 +90,6 @@ void AlertmanagerLogTranslator::processLine(const json::Value& value)
 
 void AlertmanagerLogTranslator::processHistoryEvent(const explain::LogLine& line, explain::HistoryEvent historyEvent)
 {
-    using explain::HistoryEventKind;
     historyEvent.member = m_host.name();
     if (const auto address = line.text("addr"); historyEvent.kind == HistoryEventKind::PeerJoined && !address.empty())
         m_peerAddresses[historyEvent.peer] = address;

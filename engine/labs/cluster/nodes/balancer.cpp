@@ -17,12 +17,17 @@ namespace {
 constexpr std::size_t inFlightRequestsMax = 256;
 constexpr std::size_t forwardedBodyBytesMax = 8 * 1024 * 1024;
 
-/// Returns true for a header that describes one connection and must not be forwarded.
-bool isHopByHopHeader(const std::string& name)
+/// Removes the headers that describe one connection and must not be forwarded.
+http::Headers withoutHopByHopHeaders(const http::Headers& headers)
 {
     static const http::Headers hopByHop{{"Host", ""}, {"Connection", ""}, {"Keep-Alive", ""}, {"Content-Length", ""},
         {"Transfer-Encoding", ""}, {"Upgrade", ""}};
-    return hopByHop.find(name) != nullptr;
+    http::Headers out;
+    for (const auto& [name, value] : headers.all()) {
+        if (hopByHop.find(name) == nullptr)
+            out.add(name, value);
+    }
+    return out;
 }
 
 class BalancerNode final : public Node {
@@ -80,10 +85,7 @@ private:
         out.url = *url;
         out.url.path = request.path;
         out.url.query = request.query;
-        for (const auto& [name, value] : request.headers.all()) {
-            if (!isHopByHopHeader(name))
-                out.headers.add(name, value);
-        }
+        out.headers = withoutHopByHopHeaders(request.headers);
         out.body = request.body;
         const auto id = m_nextRequestId++;
         m_inFlightRequests[id] = m_client.send(
@@ -95,20 +97,11 @@ private:
                 m_host.trace().record(kind::requestForwarded,
                     {{"from", m_host.network().nameOf(request.peer)}, {"to", to}, {"path", request.path},
                         {"status", std::int64_t{response ? response->status : 502}}});
-                responder.send(response ? withoutHopByHopHeaders(std::move(*response))
-                                        : http::plainTextResponse(502, response.error().message + "\n"));
+                if (!response)
+                    return responder.send(http::plainTextResponse(502, response.error().message + "\n"));
+                response->headers = withoutHopByHopHeaders(response->headers);
+                responder.send(std::move(*response));
             });
-    }
-
-    static http::Response withoutHopByHopHeaders(http::Response response)
-    {
-        http::Headers headers;
-        for (const auto& [name, value] : response.headers.all()) {
-            if (!isHopByHopHeader(name))
-                headers.add(name, value);
-        }
-        response.headers = std::move(headers);
-        return response;
     }
 
     Host& m_host;

@@ -3,6 +3,7 @@
 #include "alertmanager/traits.h"
 #include "base/text.h"
 #include "cluster/nodes/kinds.h"
+#include "cluster/nodes/release.h"
 #include "prometheus/traits.h"
 
 #include <algorithm>
@@ -41,17 +42,6 @@ std::string closestEmulatedRelease(const std::string& release, const std::vector
     return out;
 }
 
-/// Returns the value of the node's --like flag, or an empty string if any release will do.
-std::string requestedRelease(const NodeSpec& node)
-{
-    constexpr std::string_view flag = "--like=";
-    std::string out;
-    for (const auto& argument : node.arguments)
-        if (argument.starts_with(flag))
-            out = argument.substr(flag.size());
-    return out;
-}
-
 bool isHalabOnlyFlag(const std::string& argument)
 {
     return std::ranges::any_of(halabOnlyFlags, [&](std::string_view flag) {
@@ -62,11 +52,9 @@ bool isHalabOnlyFlag(const std::string& argument)
 
 std::string describeBinaries(const std::vector<InstalledProgram>& programs)
 {
-    std::vector<std::string> out;
-    out.reserve(programs.size());
-    for (const auto& [path, release] : programs)
-        out.push_back(path + " (" + (release.empty() ? "it does not tell its version" : release) + ")");
-    return joined(out, ", ");
+    return joined(programs, ", ", [](const InstalledProgram& program) {
+        return program.path + " (" + (program.release.empty() ? "it does not tell its version" : program.release) + ")";
+    });
 }
 
 } // namespace
@@ -78,7 +66,7 @@ Result<InstalledProgram> findBinaryFor(const NodeSpec& node, ProgramLauncher& pr
     const auto& kind = kindOf(node.kind);
     const auto found = programs.find({kind.binaryNames.begin(), kind.binaryNames.end()});
     const auto emulated = node.kind == NodeKind::Prometheus ? prometheus::releaseNames() : alertmanager::releaseNames();
-    const auto wanted = requestedRelease(node);
+    const std::string wanted(likeFlagValue(node.arguments)); // empty if any release will do
     const auto findRelease = [&](const std::string& release) {
         return std::ranges::find_if(found, [&](const InstalledProgram& candidate) {
             return closestEmulatedRelease(candidate.release, emulated) == release;

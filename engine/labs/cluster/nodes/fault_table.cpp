@@ -52,14 +52,10 @@ Status applyFlagChange(Fleet& fleet, LinkFaultController& /*linkController*/, co
     return fleet.setFlags(command.node, command.flags, by);
 }
 
+template <bool isCut>
 Status applyPartition(Fleet& /*fleet*/, LinkFaultController& linkController, const LabCommand& command, Actor by)
 {
-    return linkController.setBothDirections(command.node, command.otherNode, {.cut = true}, by);
-}
-
-Status applyHeal(Fleet& /*fleet*/, LinkFaultController& linkController, const LabCommand& command, Actor by)
-{
-    return linkController.setBothDirections(command.node, command.otherNode, {}, by);
+    return linkController.setBothDirections(command.node, command.otherNode, {.cut = isCut}, by);
 }
 
 Status applyLinkFaults(Fleet& /*fleet*/, LinkFaultController& linkController, const LabCommand& command, Actor by)
@@ -408,7 +404,7 @@ constexpr auto faultTable = std::to_array<FaultDefinition>({
         .realWorldEquivalent = "iptables -j DROP",
         .tooltip = I18n::trNoop("Blocks all traffic between two nodes."),
         .isPossibleIn = inAnyState,
-        .apply = applyPartition,
+        .apply = applyPartition<true>,
         .eventKinds = {kind::linkChanged},
         .undoKeyword = "heal",
         .isBasic = true},
@@ -420,7 +416,7 @@ constexpr auto faultTable = std::to_array<FaultDefinition>({
         .realWorldEquivalent = "",
         .tooltip = I18n::trNoop("Restores the link between two nodes."),
         .isPossibleIn = inAnyState,
-        .apply = applyHeal,
+        .apply = applyPartition<false>,
         .eventKinds = {kind::linkChanged},
         .isBasic = true,
         .repairText = I18n::trNoop("Restore the link")},

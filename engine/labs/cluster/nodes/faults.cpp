@@ -31,8 +31,7 @@ Error invalidParameterError(const FaultDefinition& fault)
 const FaultDefinition* faultNamed(std::string_view keyword)
 {
     const auto definitions = faults();
-    const auto found = std::find_if(
-        definitions.begin(), definitions.end(), [&](const FaultDefinition& fault) { return fault.keyword == keyword; });
+    const auto found = std::ranges::find(definitions, keyword, &FaultDefinition::keyword);
     return found == definitions.end() ? nullptr : &*found;
 }
 

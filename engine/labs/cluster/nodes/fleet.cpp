@@ -100,12 +100,8 @@ Fleet::NodeSlot Fleet::makeSlot(NodeSpec& spec)
         m_sharedDiskHostName = spec.name;
         return slot;
     }
-    std::vector<std::string> mounted;
-    mounted.reserve(spec.files.size());
-    for (const auto& [path, text] : spec.files)
-        mounted.push_back(path);
     auto disk =
-        std::make_unique<SharedDataDisk>(slot.host->disk(), m_world.host(m_sharedDiskHostName)->disk(), mounted);
+        std::make_unique<SharedDataDisk>(slot.host->disk(), m_world.host(m_sharedDiskHostName)->disk(), spec.files);
     slot.sharedDiskHost = std::make_unique<HostWithDisk>(*slot.host, std::move(disk));
     slot.host = slot.sharedDiskHost.get();
     return slot;
@@ -123,8 +119,7 @@ Fleet::~Fleet() = default;
 
 const Fleet::NodeSlot* Fleet::find(const std::string& node) const
 {
-    const auto found =
-        std::find_if(m_slots.begin(), m_slots.end(), [&](const NodeSlot& s) { return s.spec->name == node; });
+    const auto found = std::ranges::find_if(m_slots, [&](const NodeSlot& s) { return s.spec->name == node; });
     return found == m_slots.end() ? nullptr : &*found;
 }
 

@@ -33,42 +33,33 @@ template <> prometheus::Options defaultOptions() { return prometheus::Options(pr
 template <> alertmanager::Options defaultOptions() { return alertmanagerDefaults(); }
 
 /// Reads a program's flags into its options.
-template <typename Options, void (*bind)(Flags&, Options&)>
-Status parseArguments(const std::vector<std::string>& arguments, Options& options)
+template <typename Options> Status parseArguments(const std::vector<std::string>& arguments, Options& options)
 {
     Flags flags("", "");
-    bind(flags, options);
+    bindFlags(flags, options);
     return flags.parse(arguments);
 }
 
-template <typename Options, void (*bind)(Flags&, Options&)>
-Status validateFlags(const std::vector<std::string>& arguments)
+template <typename Options> Status validateFlags(const std::vector<std::string>& arguments)
 {
     Options options;
-    return parseArguments<Options, bind>(arguments, options);
+    return parseArguments(arguments, options);
 }
 
-/// Validates Alertmanager's command-line arguments. Also rejects flags that are newer than the emulated release.
-Status validateAlertmanagerFlags(const std::vector<std::string>& arguments)
+/// Validates a server's command-line arguments. Also rejects flags that are newer than the emulated release.
+template <typename Options> Status validateServerFlags(const std::vector<std::string>& arguments)
 {
-    auto options = defaultOptions<alertmanager::Options>();
-    HALAB_TRY((parseArguments<alertmanager::Options, alertmanager::bindFlags>(arguments, options)));
-    return alertmanager::checkRelease(options);
-}
-
-Status validatePrometheusFlags(const std::vector<std::string>& arguments)
-{
-    auto options = defaultOptions<prometheus::Options>();
-    HALAB_TRY((parseArguments<prometheus::Options, prometheus::bindFlags>(arguments, options)));
-    return prometheus::checkRelease(options);
+    auto options = defaultOptions<Options>();
+    HALAB_TRY(parseArguments(arguments, options));
+    return checkRelease(options);
 }
 
 /// Lists a program's flags, with the descriptions from its shell completion.
-template <typename Options, void (*bind)(Flags&, Options&)> std::vector<FlagInfo> describeFlags()
+template <typename Options> std::vector<FlagInfo> describeFlags()
 {
     auto options = defaultOptions<Options>();
     Flags flags("", "");
-    bind(flags, options);
+    bindFlags(flags, options);
     std::vector<FlagInfo> out;
     for (const auto& [name, value] : flags.values())
         out.push_back({.name = name, .defaultValue = value, .description = {}});
@@ -87,7 +78,7 @@ Result<std::unique_ptr<Node>> makeAlertmanager(const NodeSpec& spec, Host& host)
 {
     auto options = defaultOptions<alertmanager::Options>();
     options.environment = spec.environment;
-    HALAB_TRY((parseArguments<alertmanager::Options, alertmanager::bindFlags>(spec.arguments, options)));
+    HALAB_TRY(parseArguments(spec.arguments, options));
     if (options.webListenAddresses.empty())
         options.webListenAddresses = {listenAddress(spec)};
     return alertmanager::makeServer(host, std::move(options));
@@ -100,7 +91,7 @@ Result<std::unique_ptr<Node>> makePrometheus(const NodeSpec& spec, Host& host)
     options.fqdn = spec.name;
     options.environment = spec.environment;
     options.environment.emplace("HOSTNAME", spec.name); // as in a container
-    HALAB_TRY((parseArguments<prometheus::Options, prometheus::bindFlags>(spec.arguments, options)));
+    HALAB_TRY(parseArguments(spec.arguments, options));
     auto& storage = options.storage;
     if (storage.retentionTime == Duration::zero() && storage.retentionOld == Duration::zero() &&
         storage.retentionSizeBytes == 0)
@@ -111,7 +102,7 @@ Result<std::unique_ptr<Node>> makePrometheus(const NodeSpec& spec, Host& host)
 Result<std::unique_ptr<Node>> makeReceiver(const NodeSpec& spec, Host& host)
 {
     receiver::Options options;
-    HALAB_TRY((parseArguments<receiver::Options, receiver::bindFlags>(spec.arguments, options)));
+    HALAB_TRY(parseArguments(spec.arguments, options));
     options.webListenAddress = listenAddress(spec);
     const auto isForMail = [](const HostAlias& alias) { return alias.inside == mailPort; };
     if (std::ranges::any_of(aliasesOf(spec), isForMail))
@@ -119,34 +110,18 @@ Result<std::unique_ptr<Node>> makeReceiver(const NodeSpec& spec, Host& host)
     return receiver::makeReceiver(host, std::move(options));
 }
 
-Result<std::unique_ptr<Node>> makeBalancerNode(const NodeSpec& spec, Host& host)
+template <typename Options, auto make> Result<std::unique_ptr<Node>> makeListeningNode(const NodeSpec& spec, Host& host)
 {
-    BalancerOptions options;
-    HALAB_TRY((parseArguments<BalancerOptions, bindFlags>(spec.arguments, options)));
+    Options options;
+    HALAB_TRY(parseArguments(spec.arguments, options));
     options.listenAddress = listenAddress(spec);
-    return makeBalancer(host, std::move(options));
-}
-
-Result<std::unique_ptr<Node>> makeTargetNode(const NodeSpec& spec, Host& host)
-{
-    TargetOptions options;
-    HALAB_TRY((parseArguments<TargetOptions, bindFlags>(spec.arguments, options)));
-    options.listenAddress = listenAddress(spec);
-    return makeTarget(host, std::move(options));
-}
-
-Result<std::unique_ptr<Node>> makeStoreNode(const NodeSpec& spec, Host& host)
-{
-    StoreOptions options;
-    HALAB_TRY((parseArguments<StoreOptions, bindFlags>(spec.arguments, options)));
-    options.listenAddress = listenAddress(spec);
-    return makeStore(host, options);
+    return make(host, options);
 }
 
 Result<std::unique_ptr<Node>> makeKubernetesNode(const NodeSpec& spec, Host& host)
 {
     kubernetes::ApiOptions options;
-    HALAB_TRY((parseArguments<kubernetes::ApiOptions, kubernetes::bindFlags>(spec.arguments, options)));
+    HALAB_TRY(parseArguments(spec.arguments, options));
     return kubernetes::makeApiNode(host, spec, options);
 }
 
@@ -167,8 +142,8 @@ constexpr auto nodeKindTable = std::to_array<NodeKindInfo>({
         .polledPaths = prometheusPolledPaths,
         .answersQueries = true,
         .binaryNames = prometheusBinaries,
-        .validateArguments = validatePrometheusFlags,
-        .flags = describeFlags<prometheus::Options, prometheus::bindFlags>,
+        .validateArguments = validateServerFlags<prometheus::Options>,
+        .flags = describeFlags<prometheus::Options>,
         .createNode = makePrometheus},
     {.kind = NodeKind::Alertmanager,
         .keyword = "alertmanager",
@@ -179,8 +154,8 @@ constexpr auto nodeKindTable = std::to_array<NodeKindInfo>({
         .readyPath = "/-/healthy",
         .polledPaths = alertmanagerPolledPaths,
         .binaryNames = alertmanagerBinaries,
-        .validateArguments = validateAlertmanagerFlags,
-        .flags = describeFlags<alertmanager::Options, alertmanager::bindFlags>,
+        .validateArguments = validateServerFlags<alertmanager::Options>,
+        .flags = describeFlags<alertmanager::Options>,
         .createNode = makeAlertmanager},
     {.kind = NodeKind::Receiver,
         .keyword = "receiver",
@@ -190,8 +165,8 @@ constexpr auto nodeKindTable = std::to_array<NodeKindInfo>({
         .secondaryPort = mailPort,
         .readyPath = "/-/healthy",
         .polledPaths = receiverPolledPaths,
-        .validateArguments = validateFlags<receiver::Options, receiver::bindFlags>,
-        .flags = describeFlags<receiver::Options, receiver::bindFlags>,
+        .validateArguments = validateFlags<receiver::Options>,
+        .flags = describeFlags<receiver::Options>,
         .createNode = makeReceiver},
     {.kind = NodeKind::Balancer,
         .keyword = "balancer",
@@ -200,18 +175,18 @@ constexpr auto nodeKindTable = std::to_array<NodeKindInfo>({
         .webPort = 9093,
         .readyPath = "/-/healthy",
         .targetFlag = "target",
-        .validateArguments = validateFlags<BalancerOptions, bindFlags>,
-        .flags = describeFlags<BalancerOptions, bindFlags>,
-        .createNode = makeBalancerNode},
+        .validateArguments = validateFlags<BalancerOptions>,
+        .flags = describeFlags<BalancerOptions>,
+        .createNode = makeListeningNode<BalancerOptions, makeBalancer>},
     {.kind = NodeKind::Target,
         .keyword = "target",
         .displayName = "target",
         .firstNodeName = "app",
         .webPort = 8080,
         .readyPath = "/-/healthy",
-        .validateArguments = validateFlags<TargetOptions, bindFlags>,
-        .flags = describeFlags<TargetOptions, bindFlags>,
-        .createNode = makeTargetNode},
+        .validateArguments = validateFlags<TargetOptions>,
+        .flags = describeFlags<TargetOptions>,
+        .createNode = makeListeningNode<TargetOptions, makeTarget>},
     {.kind = NodeKind::Store,
         .keyword = "store",
         .displayName = "store",
@@ -219,17 +194,17 @@ constexpr auto nodeKindTable = std::to_array<NodeKindInfo>({
         .webPort = 9090,
         .readyPath = "/-/ready",
         .answersQueries = true,
-        .validateArguments = validateFlags<StoreOptions, bindFlags>,
-        .flags = describeFlags<StoreOptions, bindFlags>,
-        .createNode = makeStoreNode},
+        .validateArguments = validateFlags<StoreOptions>,
+        .flags = describeFlags<StoreOptions>,
+        .createNode = makeListeningNode<StoreOptions, makeStore>},
     {.kind = NodeKind::Kubernetes,
         .keyword = "kubernetes",
         .displayName = "model of Kubernetes",
         .firstNodeName = "kubernetes",
         .webPort = 6443,
         .readyPath = "/readyz",
-        .validateArguments = validateFlags<kubernetes::ApiOptions, kubernetes::bindFlags>,
-        .flags = describeFlags<kubernetes::ApiOptions, kubernetes::bindFlags>,
+        .validateArguments = validateFlags<kubernetes::ApiOptions>,
+        .flags = describeFlags<kubernetes::ApiOptions>,
         .createNode = makeKubernetesNode},
 });
 
@@ -253,18 +228,14 @@ std::span<const NodeKindInfo> kinds() { return nodeKindTable; }
 
 const NodeKindInfo& kindOf(NodeKind kind)
 {
-    const auto infos = kinds();
-    const auto found =
-        std::find_if(infos.begin(), infos.end(), [&](const NodeKindInfo& info) { return info.kind == kind; });
-    return found == infos.end() ? infos.front() : *found;
+    const auto found = std::ranges::find(nodeKindTable, kind, &NodeKindInfo::kind);
+    return found == nodeKindTable.end() ? nodeKindTable.front() : *found;
 }
 
 const NodeKindInfo* kindNamed(std::string_view keyword)
 {
-    const auto infos = kinds();
-    const auto found =
-        std::find_if(infos.begin(), infos.end(), [&](const NodeKindInfo& info) { return info.keyword == keyword; });
-    return found == infos.end() ? nullptr : &*found;
+    const auto found = std::ranges::find(nodeKindTable, keyword, &NodeKindInfo::keyword);
+    return found == nodeKindTable.end() ? nullptr : &*found;
 }
 
 std::vector<NodeKind> allNodeKinds()

@@ -122,8 +122,7 @@ std::vector<HostAlias> aliasesOf(const NodeSpec& node)
                 out.push_back({.name = alias->name, .port = port, .inside = port});
         }
         if (alias->inside == 0)
-            alias->inside =
-                std::ranges::find(listenPorts, alias->port) != listenPorts.end() ? alias->port : node.webPort;
+            alias->inside = std::ranges::contains(listenPorts, alias->port) ? alias->port : node.webPort;
         out.push_back(*alias);
     }
     return out;

@@ -8,8 +8,8 @@ namespace {
 
 constexpr std::string_view likeFlagPrefix = "--like=";
 
-/// Returns the value of the node's --like flag, which selects the release to emulate. If the flag is repeated, the last
-/// value wins, as it does in the servers.
+} // namespace
+
 std::string_view likeFlagValue(const std::vector<std::string>& arguments)
 {
     std::string_view like;
@@ -18,8 +18,6 @@ std::string_view likeFlagValue(const std::vector<std::string>& arguments)
             like = std::string_view(argument).substr(likeFlagPrefix.size());
     return like;
 }
-
-} // namespace
 
 const prometheus::Traits& prometheusReleaseOf(const NodeSpec& node)
 {

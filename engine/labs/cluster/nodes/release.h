@@ -12,6 +12,9 @@
 
 namespace halab::lab {
 
+/// Returns the value of --like, or an empty string. If the flag is repeated, the last value wins, as in the servers.
+std::string_view likeFlagValue(const std::vector<std::string>& arguments);
+
 const prometheus::Traits& prometheusReleaseOf(const NodeSpec& node);
 const alertmanager::Traits& alertmanagerReleaseOf(const NodeSpec& node);
 /// Returns the name of the release that `arguments` select, such as "0.33". Returns an empty string if `kind` is

@@ -1,6 +1,6 @@
 #include "cluster/nodes/route_text.h"
 
-#include "alertmanager/config/matcher_parser.h"
+#include "base/append_unique.h"
 #include "base/i18n.h"
 #include "base/text.h"
 
@@ -20,8 +20,7 @@ void collectRouteTexts(const deploy::DeployedRoute& route, const std::vector<std
         const std::string text = !path.empty() ? joined(path)
             : route.continues                  ? I18n::tr("all alerts")
                                                : I18n::tr("everything else");
-        if (!std::ranges::contains(out, text))
-            out.push_back(text);
+        appendUnique(out, text);
     }
     for (const deploy::DeployedRoute& child : route.routes)
         collectRouteTexts(child, receivers, path, out);

@@ -4,12 +4,12 @@
 
 namespace halab::lab {
 
-SharedDataDisk::SharedDataDisk(Disk& own, Disk& shared, const std::vector<std::string>& mountedFiles)
+SharedDataDisk::SharedDataDisk(Disk& own, Disk& shared, const std::map<std::string, std::string>& mountedFiles)
     : m_ownDisk(own)
     , m_sharedDisk(shared)
 {
     m_ownFolders.reserve(mountedFiles.size());
-    for (const auto& file : mountedFiles) {
+    for (const auto& [file, text] : mountedFiles) {
         const auto folder = file.substr(0, file.rfind('/') + 1);
         m_ownFolders.push_back(folder.size() > 1 ? folder : file + "/");
     }

@@ -5,6 +5,7 @@
 
 #include "host/host.h"
 
+#include <map>
 #include <string>
 #include <vector>
 
@@ -14,7 +15,7 @@ class SharedDataDisk final : public Disk {
 public:
     /// Creates a disk that routes each path to `own` or `shared`. `mountedFiles` are the node's configuration files.
     /// Paths in their directories go to `own`, and all other paths go to `shared`.
-    SharedDataDisk(Disk& own, Disk& shared, const std::vector<std::string>& mountedFiles);
+    SharedDataDisk(Disk& own, Disk& shared, const std::map<std::string, std::string>& mountedFiles);
 
     Result<std::string> read(const std::string& path) const override { return diskFor(path).read(path); }
     bool exists(const std::string& path) const override { return diskFor(path).exists(path); }

@@ -116,21 +116,12 @@ const StatefulSet& ClusterController::statefulSetOf(const ManagedPod& pod) const
 k8s::ClusterState ClusterController::clusterState() const
 {
     k8s::ClusterState cluster;
-    for (const auto& machine : machines())
-        cluster.addNode(machine).isCordoned = isCordoned(machine) || m_fleet.isOff(machine);
+    for (const MachineSpec& machine : m_exercise.site.machines)
+        cluster.addNode(machine.name).isCordoned = isCordoned(machine.name) || m_fleet.isOff(machine.name);
     for (const ManagedPod& pod : m_pods)
         if (pod.phase != Phase::Pending)
             cluster.pods.push_back(pod.toModel());
     return cluster;
-}
-
-std::vector<std::string> ClusterController::machines() const
-{
-    std::vector<std::string> out;
-    out.reserve(m_exercise.site.machines.size());
-    for (const MachineSpec& machine : m_exercise.site.machines)
-        out.push_back(machine.name);
-    return out;
 }
 
 EventId ClusterController::recordAndLog(
@@ -169,17 +160,16 @@ void ClusterController::advanceRollingUpdate(const StatefulSet& set)
 
 void ClusterController::schedulePod(ManagedPod& pod)
 {
-    const auto machineNames = machines();
     const auto cluster = clusterState();
     const auto model = pod.toModel();
     std::vector<std::string> feasible, cordoned, conflicting;
-    for (const auto& machine : machineNames)
-        (cluster.nodes.at(machine).isCordoned         ? cordoned
-                : cluster.canSchedule(model, machine) ? feasible
-                                                      : conflicting)
-            .push_back(machine);
+    for (const MachineSpec& machine : m_exercise.site.machines)
+        (cluster.nodes.at(machine.name).isCordoned         ? cordoned
+                : cluster.canSchedule(model, machine.name) ? feasible
+                                                           : conflicting)
+            .push_back(machine.name);
     if (feasible.empty()) {
-        const auto message = "0/" + std::to_string(machineNames.size()) +
+        const auto message = "0/" + std::to_string(m_exercise.site.machines.size()) +
             " nodes are available: " + std::to_string(cordoned.size()) + " node(s) were unschedulable, " +
             std::to_string(conflicting.size()) +
             " node(s) didn't match pod anti-affinity rules or topology spread constraints";

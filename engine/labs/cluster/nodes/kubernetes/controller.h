@@ -94,7 +94,6 @@ private:
     const StatefulSet& statefulSetOf(const ManagedPod& pod) const;
     /// Returns the machines and the placed pods, as the scheduler sees them.
     k8s::ClusterState clusterState() const;
-    std::vector<std::string> machines() const;
     void deletePod(ManagedPod& pod, std::string_view reason);
     void advanceRollingUpdate(const StatefulSet& set);
     void schedulePod(ManagedPod& pod);
