@@ -81,7 +81,6 @@ bool isApplicable(const DrillCluster& cluster, const DrillFailure& failure)
 
 struct Drill::State {
     enum class Phase { Prepare, Baseline, SingleFailures, FailurePairs, Done };
-    using RequestedPromises = DrillPromiseSet;
 
     DrillCluster cluster;
     DrillOptions options;
@@ -106,7 +105,7 @@ struct Drill::State {
     std::unique_ptr<CachingRunSimulator> player = {};
     std::string inputDigest = {}; ///< The start of the keys in `options.cache`.
 
-    RequestedPromises requestedPromises() const;
+    DrillPromiseSet requestedPromises() const;
     /// Returns true if the drill is done or cancelled. Cancels it if the time budget is used up.
     bool isOver();
     bool isInShard(std::size_t number) const
@@ -117,7 +116,7 @@ struct Drill::State {
     /// Builds the scenario and plans the baseline run.
     void prepare();
     /// Adds a report row for this combination of `failures`, and plans the simulation runs that test it.
-    void addRow(const std::vector<DrillFailure>& failures, RequestedPromises rowPromises);
+    void addRow(const std::vector<DrillFailure>& failures, DrillPromiseSet rowPromises);
     void planSingles();
     std::vector<PlannedRow> candidatePairs() const;
     void planPairs();
@@ -136,9 +135,9 @@ struct Drill::State {
     void reportUntried(DrillReport& report) const;
 };
 
-Drill::State::RequestedPromises Drill::State::requestedPromises() const
+DrillPromiseSet Drill::State::requestedPromises() const
 {
-    RequestedPromises out;
+    DrillPromiseSet out;
     for (const DrillPromise promise : options.promises)
         out.set(indexOf(promise));
     return out.none() ? out.set() : out;
@@ -171,7 +170,7 @@ void Drill::State::prepare()
     phase = Phase::Baseline;
 }
 
-void Drill::State::addRow(const std::vector<DrillFailure>& failures, RequestedPromises rowPromises)
+void Drill::State::addRow(const std::vector<DrillFailure>& failures, DrillPromiseSet rowPromises)
 {
     assert(scenario && evaluator && !failures.empty());
     if (failures.size() == 1 && !options.isExhaustive) {
@@ -223,7 +222,7 @@ void Drill::State::planSingles()
 /// alone. An unavoidable violation does not cause a skip.
 std::vector<PlannedRow> Drill::State::candidatePairs() const
 {
-    std::vector<RequestedPromises> unbroken(rows.size(), requestedPromises());
+    std::vector<DrillPromiseSet> unbroken(rows.size(), requestedPromises());
     for (const PlannedRun& trial : runsOfAllRows())
         for (std::size_t i = 0; i < promises.size() && trial.results; ++i)
             if (hasAvoidableViolation(trial.results->at(i)))
@@ -233,7 +232,7 @@ std::vector<PlannedRow> Drill::State::candidatePairs() const
     for (std::size_t i = 1; i < rows.size(); ++i)
         for (std::size_t k = i + 1; k < rows.size(); ++k) {
             const DrillFailure &first = rows[i].failures.front(), &second = rows[k].failures.front();
-            const RequestedPromises rowPromises = unbroken[0] & unbroken[i] & unbroken[k];
+            const DrillPromiseSet rowPromises = unbroken[0] & unbroken[i] & unbroken[k];
             if (isTestedInPairs(first) && isTestedInPairs(second) &&
                 haveDistinctEffects(scenario->cluster, first, second) && isInShard(number++) && rowPromises.any())
                 out.push_back({.failures = {first, second}, .promisesToCheck = rowPromises});

@@ -250,8 +250,7 @@ std::vector<std::size_t> groupFindingsBySymptoms(const DrillCluster& cluster, co
 
 bool hasAvoidableViolation(const PromiseResult& result)
 {
-    return std::ranges::find(result.violations, Exemption::None, &PromiseViolation::exemption) !=
-        result.violations.end();
+    return std::ranges::contains(result.violations, Exemption::None, &PromiseViolation::exemption);
 }
 
 } // namespace halab::drill

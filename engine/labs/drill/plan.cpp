@@ -30,13 +30,6 @@ constexpr Duration rollingRestartInterval = std::chrono::seconds{90};
 /// Response times of a slow receiver: one shorter and one longer than the default peer timeout.
 constexpr Duration shortReceiverDelay = std::chrono::seconds{5}, longReceiverDelay = std::chrono::seconds{20};
 
-std::vector<lab::LinkView> linksOf(const DrillCluster& cluster)
-{
-    lab::Exercise exercise;
-    exercise.nodes = cluster.nodes;
-    return lab::wiringOf(exercise);
-}
-
 bool isServer(const DrillCluster& cluster, const std::string& name)
 {
     const lab::NodeKind kind = nodeNamed(cluster, name)->kind;
@@ -48,7 +41,7 @@ bool isServer(const DrillCluster& cluster, const std::string& name)
 DrillNodeNames findUsedBalancers(const DrillCluster& cluster)
 {
     DrillNodeNames out = nodesOf(cluster, lab::NodeKind::Balancer);
-    const auto links = out.empty() ? std::vector<lab::LinkView>() : linksOf(cluster);
+    const auto links = out.empty() ? std::vector<lab::LinkView>() : lab::wiringOf(cluster.nodes);
     std::erase_if(out, [&](const std::string& node) {
         return !nodeNamed(cluster, node)->plays.empty() || std::ranges::count(links, node, &lab::LinkView::to) == 0;
     });
@@ -104,7 +97,7 @@ void addMachineOrZoneFailures(
 
 void addLinkFailures(const DrillCluster& cluster, const DrillNodeNames& receivers, std::vector<DrillFailure>& out)
 {
-    const auto links = linksOf(cluster);
+    const auto links = lab::wiringOf(cluster.nodes);
     const DrillNodeNames alertmanagers = nodesOf(cluster, lab::NodeKind::Alertmanager);
     const auto addCuts = [&](const DrillNodeNames& senders, const DrillNodeNames& destinations) {
         for (const std::string& from : senders)
@@ -160,7 +153,7 @@ void nameUntriedParts(const Scenario& scenario, const PromiseEvaluator& evaluato
             failedNodes.insert(failure.names.front());
     }
     DrillNodeNames untried, unscraped;
-    const auto links = linksOf(cluster);
+    const auto links = lab::wiringOf(cluster.nodes);
     for (const lab::NodeSpec& node : cluster.nodes) {
         if (!node.start || !node.plays.empty() || node.isInvented || failedNodes.contains(node.name))
             continue;

@@ -116,8 +116,7 @@ std::vector<std::string> PromiseEvaluator::usedReceivers() const
 {
     DrillNodeNames out = nodesOf(m_scenario.cluster, lab::NodeKind::Receiver);
     std::erase_if(out, [&](const std::string& node) {
-        return std::ranges::find(m_baseline.notifications, node, &DrillNotification::receiverNode) ==
-            m_baseline.notifications.end();
+        return !std::ranges::contains(m_baseline.notifications, node, &DrillNotification::receiverNode);
     });
     return out;
 }

@@ -188,12 +188,10 @@ void addLongHoldAlerts(const std::vector<AlertPath>& rulePaths, const std::vecto
 std::vector<std::string> findUnrelatedAlertmanagers(
     const DrillCluster& cluster, const std::vector<std::string>& senders)
 {
-    lab::Exercise exercise;
-    exercise.nodes = cluster.nodes;
-    const auto groups = lab::peerGroupsOf(exercise);
+    const auto groups = lab::peerGroupsOf(cluster.nodes);
     const DrillNodeNames all = nodesOf(cluster, lab::NodeKind::Alertmanager);
     DrillNodeNames out = all;
-    for (const lab::LinkView& link : lab::wiringOf(exercise))
+    for (const lab::LinkView& link : lab::wiringOf(cluster.nodes))
         if (link.layer == lab::LinkLayer::Alert && std::ranges::contains(senders, link.from))
             std::erase_if(out, [&](const std::string& node) { return groups.at(node) == groups.at(link.to); });
     return out == all ? DrillNodeNames() : out;

@@ -86,12 +86,11 @@ std::string keyOfNodes(const DrillNodeNames& nodes, const Scenario& scenario, co
 
 std::map<std::string, std::string> findInterchangeableNodes(const Scenario& scenario, const ServerInventory& servers)
 {
-    lab::Exercise exercise;
-    exercise.nodes = scenario.cluster.nodes;
-    const auto links = lab::wiringOf(exercise);
+    const auto& nodes = scenario.cluster.nodes;
+    const auto links = lab::wiringOf(nodes);
     const auto originalLinks = swapLinkEnds(links, {}, {});
     std::map<std::string, std::string> out;
-    for (const lab::NodeSpec& node : exercise.nodes) {
+    for (const lab::NodeSpec& node : nodes) {
         const bool isServer = node.kind == lab::NodeKind::Prometheus || node.kind == lab::NodeKind::Alertmanager;
         const auto canReplace = [&](const lab::NodeSpec& other) {
             return &other == &node ||
@@ -99,7 +98,7 @@ std::map<std::string, std::string> findInterchangeableNodes(const Scenario& scen
                     swapLinkEnds(links, node.name, other.name) == originalLinks &&
                     listScrapesOf(other.name, scenario, servers) == listScrapesOf(node.name, scenario, servers));
         };
-        out[node.name] = std::ranges::find_if(exercise.nodes, canReplace)->name;
+        out[node.name] = std::ranges::find_if(nodes, canReplace)->name;
     }
     return out;
 }

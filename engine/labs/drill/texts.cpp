@@ -96,10 +96,7 @@ std::string_view keywordOf(Exemption exemption)
 
 Exemption parseExemption(std::string_view keyword)
 {
-    for (std::size_t i = 0; i < exemptionTexts.size(); ++i)
-        if (keywordOf(static_cast<Exemption>(i)) == keyword)
-            return static_cast<Exemption>(i);
-    return Exemption::None;
+    return parseKeyword<Exemption>(exemptionTexts, keyword).value_or(Exemption::None);
 }
 
 std::string describeExemption(Exemption exemption)

@@ -5,7 +5,6 @@
 #include "drill/failure_effects.h"
 
 #include <algorithm>
-#include <array>
 
 namespace halab::drill {
 
@@ -122,18 +121,15 @@ std::vector<WeakSpot> findWeakSpots(const DrillReport& report)
 std::optional<lab::DesignEdit> suggestDesignFix(const lab::ClusterDesign& design, const DrillFinding& finding)
 {
     const auto any = [](const lab::DesignLink& /*link*/) { return true; };
-    const auto linkToAlertmanager = [&] {
-        const DrillNodeNames alertmanagers = namesOfKind(design, lab::NodeKind::Alertmanager);
-        return suggestLink(design, lab::NodeKind::Prometheus, lab::LinkLayer::Alert,
-            [&](const lab::DesignLink& link) { return std::ranges::contains(alertmanagers, link.to); });
-    };
     if (finding.promise == DrillPromise::Once || finding.promise == DrillPromise::Silenced)
         return suggestLink(design, lab::NodeKind::Alertmanager, lab::LinkLayer::Gossip, any);
     if (auto edit = suggestMissingPart(design); edit || finding.run.failures.empty())
         return edit;
     if (auto edit = suggestRedundancy(design, finding.run.failures.front()))
         return edit;
-    return linkToAlertmanager();
+    const DrillNodeNames alertmanagers = namesOfKind(design, lab::NodeKind::Alertmanager);
+    return suggestLink(design, lab::NodeKind::Prometheus, lab::LinkLayer::Alert,
+        [&](const lab::DesignLink& link) { return std::ranges::contains(alertmanagers, link.to); });
 }
 
 } // namespace halab::drill

@@ -2,6 +2,8 @@
 
 #include "base/edit/yaml_editor.h"
 #include "base/url.h"
+#include "base/yaml_access.h"
+#include "cluster/design/forms/yaml_settings.h"
 #include "cluster/design/link_settings.h"
 #include "cluster/design/receiver_route.h"
 #include "cluster/design/workshop.h"
@@ -71,7 +73,10 @@ std::map<std::uint16_t, std::uint16_t> allocatePublishedPorts(
     return out;
 }
 
-bool isPrometheusConfig(const yaml::Node& root) { return root.find("scrape_configs") || root.find("alerting"); }
+bool isPrometheusConfig(const YamlEditor& file)
+{
+    return file.root().find("scrape_configs") || file.root().find("alerting");
+}
 
 /// Returns the names of the labels or variables that distinguish replicas. `siblingValues` has one name-to-value map
 /// per existing replica. `sibling` is the node name of the last replica.
@@ -83,10 +88,7 @@ std::set<std::string> findReplicaKeys(
 {
     std::set<std::string> out;
     for (const auto& [name, value] : siblingValues.back()) {
-        const auto has = [&, &name = name, &value = value](const auto& other) {
-            const auto found = other.find(name);
-            return found != other.end() && found->second == value;
-        };
+        const auto has = [&](const auto& other) { return other.contains(name) && other.at(name) == value; };
         const bool isAlone = siblingValues.size() == 1;
         const bool isOwn = value == sibling || name.find("replica") != std::string::npos || name == "REPLICA";
         if (value.find('$') == std::string::npos && (isAlone ? isOwn : std::ranges::count_if(siblingValues, has) == 1))
@@ -109,13 +111,8 @@ std::string nextReplicaValue(const std::vector<std::map<std::string, std::string
 
 std::map<std::string, std::string> parseExternalLabels(const std::string& text)
 {
-    std::map<std::string, std::string> out;
-    const auto root = yaml::load(text, {}, yaml::Dialect::GoV2);
-    const auto* global = root ? root->find("global") : nullptr;
-    const auto* labels = global ? global->find("external_labels") : nullptr;
-    for (std::size_t i = 0; labels && i < labels->members.size(); ++i)
-        out[labels->members[i].key.scalar] = labels->members[i].value.scalar;
-    return out;
+    const auto root = yaml::load(text, {}, yaml::Dialect::GoV2).value_or(yaml::Node());
+    return stringMapOf(memberAt(&root, "global.external_labels"));
 }
 
 /// Gives the node its own values for replica labels and variables, so that its samples differ from those of its
@@ -166,7 +163,7 @@ std::vector<TargetInsertion> findTargetInsertions(const YamlEditor& file, const 
                 if (name == node.name)
                     alreadyListed.insert(owner);
                 else if (siblings.contains(name))
-                    out[owner] = {.list = list, .target = node.name + ":" + std::to_string(node.webPort)};
+                    out[owner] = {.list = list, .target = webAddressOf(node)};
             }
         }
     });
@@ -181,7 +178,7 @@ std::vector<TargetInsertion> findTargetInsertions(const YamlEditor& file, const 
 /// target joins the first job. Other kinds are not added.
 Status addFirstTargetOfKind(YamlEditor& file, const NodeSpec& node)
 {
-    const std::string item = "- " + node.name + ":" + std::to_string(node.webPort) + "\n";
+    const std::string item = "- " + webAddressOf(node) + "\n";
     const std::string list = "- static_configs:\n  - targets:\n    " + item;
     if (node.kind == NodeKind::Alertmanager)
         return file.at({"alerting", "alertmanagers"}) ? file.addItem({"alerting", "alertmanagers"}, list, {})
@@ -194,21 +191,6 @@ Status addFirstTargetOfKind(YamlEditor& file, const NodeSpec& node)
         return file.addItem(first, item, {});
     const std::string job = "- job_name: " + node.name + "\n  static_configs:\n  - targets:\n    " + item;
     return file.at(jobs) ? file.addItem(jobs, job, {}) : file.addMembers({}, "scrape_configs:\n" + job, {});
-}
-
-/// Applies `change` to each prometheus.yml of `server`. `change` returns whether it modified the file.
-Status editPrometheusConfig(NodeSpec& server, const std::function<Result<bool>(YamlEditor&)>& change)
-{
-    for (auto& [path, text] : server.files) {
-        auto file = YamlEditor::open(text, path);
-        if (!file || !isPrometheusConfig(file->root()))
-            continue;
-        const auto isChanged = change(*file);
-        HALAB_TRY(isChanged);
-        if (*isChanged)
-            text = edit::textOf(file->lines());
-    }
-    return {};
 }
 
 /// Adds `node` to the target lists that have one of `siblings`. Returns true if there was such a list.
@@ -224,7 +206,7 @@ Result<bool> joinTargetLists(YamlEditor& file, const NodeSpec& server, const std
 Status addToTargetLists(
     NodeSpec& server, const std::vector<NodeSpec>& nodes, const NodeSpec& node, const std::set<std::string>& siblings)
 {
-    return editPrometheusConfig(server, [&](YamlEditor& file) -> Result<bool> {
+    return editConfigFiles(server, isPrometheusConfig, [&](YamlEditor& file) -> Result<bool> {
         const auto hasJoined = joinTargetLists(file, server, nodes, node, siblings);
         HALAB_TRY(hasJoined);
         bool isNamed = *hasJoined;
@@ -240,7 +222,7 @@ Status addToTargetLists(
 
 Status removeFromTargetLists(NodeSpec& server, const NodeNameResolver& names, const std::string& node)
 {
-    return editPrometheusConfig(server, [&](YamlEditor& file) -> Result<bool> {
+    return editConfigFiles(server, isPrometheusConfig, [&](YamlEditor& file) -> Result<bool> {
         const auto next = [&] {
             std::optional<YamlPath> found;
             forEachTargetList(file, [&](const YamlPath&, const YamlPath& list) {
@@ -283,7 +265,7 @@ void addToPeerLists(std::vector<NodeSpec>& nodes, const NodeSpec& added, std::se
     });
     for (NodeSpec& other : nodes) {
         const auto flag = alertmanagerListFlag(other);
-        auto values = flag.empty() ? std::vector<std::string>{} : flagValuesOf(other, flag);
+        auto values = flagValuesOf(other, flag);
         const bool isMember = other.kind == added.kind;
         if (flag.empty() || (isMember ? hasGossipDisabled(other) || !peers.contains(other.name) : values.empty()))
             continue;
@@ -303,7 +285,7 @@ std::function<bool(const std::string&)> makeNameTest(
     const std::vector<NodeSpec>& nodes, const std::set<std::string>& reservedNames)
 {
     return [&](const std::string& name) {
-        return reservedNames.contains(name) || std::ranges::find(nodes, name, &NodeSpec::name) != nodes.end();
+        return reservedNames.contains(name) || std::ranges::contains(nodes, name, &NodeSpec::name);
     };
 }
 
@@ -375,9 +357,7 @@ Result<std::vector<NodeSpec>> withNodeAdded(std::vector<NodeSpec> nodes, NodeSpe
 Result<std::vector<NodeSpec>> withReplicaAdded(
     std::vector<NodeSpec> nodes, const NodeSpec& replica, const std::string& original)
 {
-    Exercise exercise;
-    exercise.nodes = nodes;
-    const auto groups = peerGroupsOf(exercise);
+    const auto groups = peerGroupsOf(nodes);
     std::set<std::string> peers;
     for (const auto& [name, group] : groups)
         if (group == groups.at(original))
@@ -385,8 +365,8 @@ Result<std::vector<NodeSpec>> withReplicaAdded(
     nodes.push_back(replica);
     for (NodeSpec& other : nodes)
         if (other.kind == NodeKind::Prometheus)
-            HALAB_TRY(editPrometheusConfig(
-                other, [&](YamlEditor& file) { return joinTargetLists(file, other, nodes, replica, {original}); }));
+            HALAB_TRY(editConfigFiles(other, isPrometheusConfig,
+                [&](YamlEditor& file) { return joinTargetLists(file, other, nodes, replica, {original}); }));
     if (replica.kind == NodeKind::Alertmanager)
         addToPeerLists(nodes, replica, peers);
     return nodes;

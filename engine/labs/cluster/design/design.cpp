@@ -2,6 +2,7 @@
 
 #include "base/i18n.h"
 #include "base/text.h"
+#include "cluster/design/link_settings.h"
 #include "cluster/nodes/names.h"
 #include "cluster/nodes/wiring.h"
 
@@ -15,20 +16,16 @@ namespace {
 
 using Nodes = std::vector<NodeSpec>;
 
-bool isZone(const Site& site, const std::string& name)
-{
-    return std::ranges::find(site.zones, name) != site.zones.end();
-}
+bool isZone(const Site& site, const std::string& name) { return std::ranges::contains(site.zones, name); }
 
 bool isMachineEmpty(const Nodes& nodes, const std::string& machine)
 {
-    return std::ranges::find(nodes, machine, &NodeSpec::machine) == nodes.end();
+    return !std::ranges::contains(nodes, machine, &NodeSpec::machine);
 }
 
 bool isNameTaken(const Site& site, const Nodes& nodes, const std::string& name)
 {
-    return isZone(site, name) || site.machine(name) != nullptr ||
-        std::ranges::find(nodes, name, &NodeSpec::name) != nodes.end();
+    return isZone(site, name) || site.machine(name) != nullptr || std::ranges::contains(nodes, name, &NodeSpec::name);
 }
 
 std::unexpected<Error> notFoundError(const std::string& what, const std::string& name)
@@ -74,19 +71,15 @@ Result<std::string> addZone(Site& site, const Nodes& nodes)
 /// Returns the (from, to) pairs of nodes that configuration files and --cluster.peer flags connect.
 std::set<std::pair<std::string, std::string>> configuredLinks(const Nodes& nodes)
 {
-    constexpr std::string_view peer = "--cluster.peer=";
-    Exercise exercise;
-    exercise.nodes = nodes;
     std::set<std::pair<std::string, std::string>> out;
-    for (const LinkView& link : wiringOf(exercise))
+    for (const LinkView& link : wiringOf(nodes))
         if (link.layer != LinkLayer::Gossip)
             out.emplace(link.from, link.to);
     const NodeNameResolver names(nodes);
     for (const NodeSpec& node : nodes)
-        for (const std::string& argument : node.arguments)
-            if (argument.starts_with(peer))
-                for (const std::string& other : names.resolve(node, argument.substr(peer.size())))
-                    out.emplace(node.name, other);
+        for (const std::string& peer : flagValuesOf(node, clusterPeerFlag))
+            for (const std::string& other : names.resolve(node, peer))
+                out.emplace(node.name, other);
     return out;
 }
 

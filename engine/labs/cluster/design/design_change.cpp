@@ -69,16 +69,11 @@ ClusterDesign DesignChange::applyTo(ClusterDesign current) const
 
 std::set<std::string> findNodesToRestart(const std::vector<NodeSpec>& before, const std::vector<NodeSpec>& after)
 {
-    const auto groupsOf = [](const std::vector<NodeSpec>& nodes) {
-        Exercise exercise;
-        exercise.nodes = nodes;
-        return peerGroupsOf(exercise);
-    };
     const auto flagsWithoutPeers = [](NodeSpec node) {
         setFlagValues(node, clusterPeerFlag, {});
         return node.arguments;
     };
-    const auto oldGroups = groupsOf(before), newGroups = groupsOf(after);
+    const auto oldGroups = peerGroupsOf(before), newGroups = peerGroupsOf(after);
     std::set<std::string> out;
     for (const NodeSpec& node : after) {
         const auto* old = findSpec(before, node.name);

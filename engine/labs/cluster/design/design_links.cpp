@@ -49,11 +49,9 @@ bool isServiceStandIn(const NodeSpec& node)
 
 std::vector<DesignLink> collectDesignLinks(const std::vector<NodeSpec>& nodes, bool includesWrongPorts)
 {
-    Exercise exercise;
-    exercise.nodes = nodes;
-    const auto groups = peerGroupsOf(exercise);
+    const auto groups = peerGroupsOf(nodes);
     std::vector<DesignLink> out;
-    for (const LinkView& link : wiringOf(exercise)) {
+    for (const LinkView& link : wiringOf(nodes)) {
         const bool exists = link.layer == LinkLayer::Gossip
             ? link.from < link.to && groups.at(link.from) == groups.at(link.to)
             : includesWrongPorts || link.wrongPort == 0;
@@ -72,9 +70,8 @@ std::vector<std::string> listPrometheusAddresses(const edit::YamlEditor& file)
             for (const yaml::Node& target : file.at(list)->items)
                 out.push_back(target.scalar);
     });
-    const auto* writes = file.at({"remote_write"});
-    for (std::size_t i = 0; writes && i < writes->items.size(); ++i)
-        if (const auto url = parseUrl(memberText(&writes->items[i], "url")))
+    for (const yaml::Node& write : itemsOf(file.at({"remote_write"})))
+        if (const auto url = parseUrl(memberText(&write, "url")))
             out.push_back(Endpoint{.host = url->host, .port = url->portOrDefault()}.toString());
     return out;
 }

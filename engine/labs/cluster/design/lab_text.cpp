@@ -1,5 +1,6 @@
 #include "cluster/design/lab_text.h"
 
+#include "base/ascii.h"
 #include "base/durations.h"
 #include "base/text.h"
 #include "cluster/nodes/kinds.h"
@@ -7,7 +8,6 @@
 #include <algorithm>
 #include <array>
 #include <optional>
-#include <set>
 
 namespace halab::lab {
 
@@ -21,14 +21,10 @@ constexpr std::size_t lineWidthMax = 110;
 std::string yamlScalar(const std::string& text)
 {
     static constexpr std::array<std::string_view, 8> reservedWords{"", "~", "null", "true", "false", "yes", "no", "on"};
-    const auto isPlain = [](unsigned char c) {
-        return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9') || c == '/' || c == '.' ||
-            c == '_' || c == '-' || c == ':' || c == '+' || c == '=' || c == '@';
-    };
-    const bool hasPlainStart = !text.empty() && text.front() != '-' && text.front() != ':' && text.front() != '=' &&
-        text.front() != '@' && text.front() != '.';
+    const auto isPlain = [](char c) { return isAsciiAlphanumeric(c) || std::string_view("/._-:+=@").contains(c); };
+    const bool hasPlainStart = !text.empty() && !std::string_view("-:=@.").contains(text.front());
     if (hasPlainStart && !text.ends_with(':') && std::ranges::all_of(text, isPlain) &&
-        std::ranges::find(reservedWords, text) == reservedWords.end())
+        !std::ranges::contains(reservedWords, text))
         return text;
     std::string out = "\"";
     for (const char c : text)
@@ -146,7 +142,7 @@ std::string formatNodeYaml(const NodeSpec& node, const NodeYamlSections& setting
 {
     YamlEntries ports, blocked;
     for (const auto& [other, what] : node.blocked)
-        if (std::ranges::find(nodes, other, &NodeSpec::name) != nodes.end())
+        if (std::ranges::contains(nodes, other, &NodeSpec::name))
             blocked[other] = what == Blocked::All ? "all" : "udp";
     for (const auto& [nodePort, hostPort] : node.publish)
         ports[std::to_string(nodePort)] = std::to_string(hostPort);
@@ -208,9 +204,8 @@ std::string labIdFromTitle(const std::string& title)
     static constexpr std::size_t lengthMax = 60;
     std::string out;
     for (const char c : title) {
-        const char lower = c >= 'A' && c <= 'Z' ? static_cast<char>(c - 'A' + 'a') : c;
-        if ((lower >= 'a' && lower <= 'z') || (lower >= '0' && lower <= '9'))
-            out += lower;
+        if (isAsciiAlphanumeric(c))
+            out += lowerAscii(c);
         else if (!out.empty() && out.back() != '-')
             out += '-';
     }

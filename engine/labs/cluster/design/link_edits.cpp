@@ -1,8 +1,10 @@
 #include "cluster/design/link_edits.h"
 
+#include "base/append_unique.h"
 #include "base/i18n.h"
 #include "base/url.h"
 #include "base/yaml_access.h"
+#include "cluster/design/forms/yaml_settings.h"
 #include "cluster/design/link_settings.h"
 #include "cluster/design/receiver_route.h"
 #include "cluster/nodes/kinds.h"
@@ -113,18 +115,13 @@ private:
             listDesignLinks(nodes), DesignLink{.from = m_from.name, .to = m_to.name, .layer = m_layer});
     }
 
-    Status editConfig(const std::function<Status(YamlEditor&)>& change)
+    Status editConfig(const FileEdit& change)
     {
         const auto path = mainConfigPathOf(m_from);
-        if (path.empty())
-            return fail(ErrorKind::NotFound, formatText(I18n::tr("%1 has no configuration file."), {m_from.name}));
-        auto file = YamlEditor::openVerbatim(m_from.files.at(path), path);
-        HALAB_TRY(file);
-        HALAB_TRY(change(*file));
-        const auto text = edit::textOf(file->lines());
-        for (const std::string& replica : findNodesSharingFile(m_nodes, m_from, path))
-            nodeNamed(replica).files[path] = text;
-        m_from.files[path] = text;
+        const auto replicas = findNodesSharingFile(m_nodes, m_from, path);
+        HALAB_TRY(editNodeConfig(m_from, change));
+        for (const std::string& replica : replicas)
+            nodeNamed(replica).files[path] = m_from.files.at(path);
         return {};
     }
 
@@ -148,8 +145,8 @@ private:
         std::vector<std::string> out;
         for (const HostAlias& alias : m_to.plays.empty() ? std::vector<HostAlias>() : aliasesOf(m_to)) {
             const auto address = Endpoint{.host = alias.name.substr(0, alias.name.find('@')), .port = alias.port};
-            if (alias.port != 0 && leadsToEnd(address.toString()) && !std::ranges::contains(out, address.toString()))
-                out.push_back(address.toString());
+            if (alias.port != 0 && leadsToEnd(address.toString()))
+                appendUnique(out, address.toString());
         }
         return out.empty() ? std::vector{webAddressOf(m_to)} : out;
     }
@@ -220,8 +217,7 @@ private:
     static void addFlagValue(NodeSpec& node, std::string_view flag, const std::string& value)
     {
         auto values = flagValuesOf(node, flag);
-        if (!std::ranges::contains(values, value))
-            values.push_back(value);
+        appendUnique(values, value);
         setFlagValues(node, flag, values);
     }
 
@@ -286,12 +282,11 @@ Result<std::vector<NodeSpec>> withLinkRemoved(std::vector<NodeSpec> nodes, const
 {
     if (!std::ranges::contains(listDesignLinks(nodes), link))
         return fail(ErrorKind::NotFound, formatText(I18n::tr("%1 has no such link to %2."), {link.from, link.to}));
-    const auto before = nodes;
+    auto unchanged = nodes; // the error's line must be that of the file as it stays
     LinkEditor editor(nodes, link);
     HALAB_TRY(editor.remove());
     if (!std::ranges::contains(listDesignLinks(nodes), link))
         return nodes;
-    auto unchanged = before; // the error's line must be that of the file as it stays
     return std::unexpected(LinkEditor(unchanged, link).explainRemainingLink());
 }
 

@@ -1,6 +1,7 @@
 #include "cluster/design/link_settings.h"
 
 #include "base/i18n.h"
+#include "base/yaml_access.h"
 #include "cluster/nodes/kinds.h"
 
 namespace halab::lab {
@@ -56,11 +57,9 @@ void forEachTargetList(const edit::YamlEditor& file, const TargetListVisitor& vi
 {
     using edit::operator/;
     for (const auto& section : {edit::YamlPath{"alerting", "alertmanagers"}, edit::YamlPath{"scrape_configs"}}) {
-        const auto* owners = file.at(section);
-        for (std::size_t i = 0; owners && i < owners->items.size(); ++i) {
+        for (std::size_t i = 0; i < itemsOf(file.at(section)).size(); ++i) {
             const auto groups = section / i / "static_configs";
-            const auto* staticConfigs = file.at(groups);
-            for (std::size_t k = 0; staticConfigs && k < staticConfigs->items.size(); ++k)
+            for (std::size_t k = 0; k < itemsOf(file.at(groups)).size(); ++k)
                 if (file.at(groups / k / "targets"))
                     visit(section / i, groups / k / "targets");
         }

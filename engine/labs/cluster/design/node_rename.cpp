@@ -1,11 +1,11 @@
 #include "cluster/design/node_rename.h"
 
+#include "cluster/design/forms/yaml_settings.h"
 #include "cluster/design/link_settings.h"
 #include "cluster/design/receiver_route.h"
 #include "cluster/nodes/names.h"
 #include "cluster/nodes/services.h"
 
-#include <algorithm>
 #include <cctype>
 #include <set>
 
@@ -32,29 +32,17 @@ std::string withHostRenamed(std::string text, const std::string& name, const std
     return text;
 }
 
-/// Applies `change` to the node's main configuration file. The text stays as it is if no value changes.
-void editMainConfig(NodeSpec& node, const std::function<void(edit::YamlEditor&)>& change)
-{
-    const auto path = mainConfigPathOf(node);
-    auto file = edit::YamlEditor::openVerbatim(path.empty() ? std::string() : node.files.at(path), path);
-    if (!file)
-        return;
-    const auto before = edit::textOf(file->lines());
-    change(*file);
-    if (auto after = edit::textOf(file->lines()); after != before)
-        node.files[path] = std::move(after);
-}
-
 void renameOwnLabels(NodeSpec& node, const std::string& newName)
 {
     for (auto& [variable, value] : node.environment)
         if (value == node.name)
             value = newName;
-    editMainConfig(node, [&](edit::YamlEditor& file) {
+    (void)editNodeConfig(node, [&](edit::YamlEditor& file) {
         const auto* labels = file.at({"global", "external_labels"});
         for (const yaml::Member& label : labels ? std::vector(labels->members) : std::vector<yaml::Member>())
             if (label.value.scalar == node.name)
                 (void)file.replace({"global", "external_labels", label.key.scalar}, newName, {});
+        return Status();
     });
 }
 
@@ -78,7 +66,10 @@ void renameNode(std::vector<NodeSpec>& nodes, const std::string& name, const std
     for (NodeSpec& node : nodes) {
         const auto receiver = node.kind == NodeKind::Alertmanager ? findReceiverOfNode(node, names, name) : "";
         if (!receiver.empty())
-            editMainConfig(node, [&](edit::YamlEditor& file) { renameReceiver(file, receiver, newName); });
+            (void)editNodeConfig(node, [&](edit::YamlEditor& file) {
+                renameReceiver(file, receiver, newName);
+                return Status();
+            });
         for (auto& [path, text] : node.files)
             text = withHostRenamed(std::move(text), name, newName);
         for (std::string& argument : node.arguments)

@@ -4,6 +4,7 @@
 #include "base/i18n.h"
 #include "base/text.h"
 #include "base/yaml_access.h"
+#include "cluster/design/forms/yaml_settings.h"
 #include "cluster/design/link_settings.h"
 #include "cluster/nodes/services.h"
 
@@ -23,20 +24,7 @@ using namespace edit;
 constexpr char fallbackRoutePrefix[] =
     "# All alerts that come this far, also after a route with continue: true.\n- receiver: ";
 
-/// Applies `change` to each Alertmanager configuration of the node. `change` returns whether it modified the file.
-Status editAlertmanagerConfig(NodeSpec& node, const std::function<Result<bool>(YamlEditor&)>& change)
-{
-    for (auto& [path, text] : node.files) {
-        auto file = YamlEditor::open(text, path);
-        if (!file || file->at({"route", "receiver"}) == nullptr || file->at({"receivers"}) == nullptr)
-            continue;
-        const auto isChanged = change(*file);
-        HALAB_TRY(isChanged);
-        if (*isChanged)
-            text = edit::textOf(file->lines());
-    }
-    return {};
-}
+bool isAlertmanagerConfig(const YamlEditor& file) { return file.at({"route", "receiver"}) && file.at({"receivers"}); }
 
 /// Moves the existing routes in alertmanager.yml under the catch-all fallback route. They cannot be siblings of the
 /// fallback, because an alert that matches a route with `continue` would then also reach the fallback.
@@ -76,11 +64,6 @@ std::string formatCopyRoute(const std::string& name, const std::string& matcherL
     return "- receiver: " + yaml::quoteScalar(name) + "\n" + matcherLines + "  continue: true\n";
 }
 
-Status addCopyRoute(YamlEditor& file, const std::string& name, const std::string& matcherLines)
-{
-    return insertCopyRoute(file, 0, formatCopyRoute(name, matcherLines));
-}
-
 Status addWebhookReceiver(YamlEditor& file, const std::string& name, const NodeSpec& receiver)
 {
     return file.addItem({"receivers"},
@@ -94,7 +77,7 @@ Result<bool> addReceiverTo(YamlEditor& file, const NodeSpec& receiver)
     if (findReceiverIn(file, receiver.name))
         return fail(ErrorKind::InvalidInput, "the Alertmanagers already have another receiver “" + receiver.name + "”");
     HALAB_TRY(addWebhookReceiver(file, receiver.name, receiver));
-    HALAB_TRY(addCopyRoute(file, receiver.name, {}));
+    HALAB_TRY(insertCopyRoute(file, 0, formatCopyRoute(receiver.name, {})));
     return true;
 }
 
@@ -210,13 +193,14 @@ Status insertCopyRoute(YamlEditor& file, std::size_t index, const std::string& r
 
 Status addReceiverRoute(NodeSpec& alertmanager, const NodeSpec& receiver)
 {
-    return editAlertmanagerConfig(alertmanager, [&](edit::YamlEditor& file) { return addReceiverTo(file, receiver); });
+    return editConfigFiles(
+        alertmanager, isAlertmanagerConfig, [&](edit::YamlEditor& file) { return addReceiverTo(file, receiver); });
 }
 
 Status removeReceiverRoute(NodeSpec& alertmanager, const std::string& receiver)
 {
-    return editAlertmanagerConfig(
-        alertmanager, [&](edit::YamlEditor& file) { return removeReceiverFrom(file, receiver); });
+    return editConfigFiles(
+        alertmanager, isAlertmanagerConfig, [&](edit::YamlEditor& file) { return removeReceiverFrom(file, receiver); });
 }
 
 Status linkReceiver(YamlEditor& file, const NodeSpec& receiver, const std::string& matchers)
@@ -236,9 +220,9 @@ Status linkReceiver(YamlEditor& file, const NodeSpec& receiver, const std::strin
     for (int number = 2; findReceiverIn(file, name); ++number)
         name = receiver.name + "-" + std::to_string(number);
     HALAB_TRY(addWebhookReceiver(file, name, receiver));
-    if (!dropsOtherAlerts)
-        return addCopyRoute(file, name, *matcherLines);
-    const auto route = formatCopyRoute(name, *matcherLines); // a fallback route would have no effect
+    const auto route = formatCopyRoute(name, *matcherLines);
+    if (!dropsOtherAlerts) // otherwise a fallback route would have no effect
+        return insertCopyRoute(file, 0, route);
     return file.at({"route", "routes"}) ? file.addItem({"route", "routes"}, route, {}, YamlEditor::InsertAt::First)
                                         : appendListItem(file, {"route", "routes"}, route);
 }

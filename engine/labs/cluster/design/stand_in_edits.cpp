@@ -59,8 +59,7 @@ std::optional<Result<std::string>> applyStandInEdit(ClusterDesign& design, const
         return fail(ErrorKind::InvalidInput,
             formatText(I18n::tr("%1 is a mock of real addresses. Change them in its settings."), {name}));
     for (const DesignPart& part : parts)
-        if (const auto removed = removeDesignPart(design, part, {}); !removed)
-            return std::unexpected(removed.error());
+        HALAB_TRY(removeDesignPart(design, part, {}));
     return name;
 }
 

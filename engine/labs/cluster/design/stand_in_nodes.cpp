@@ -1,20 +1,17 @@
 #include "cluster/design/stand_in_nodes.h"
 
+#include "base/append_unique.h"
+#include "base/ascii.h"
 #include "base/i18n.h"
 #include "cluster/design/link_settings.h"
 #include "cluster/nodes/kinds.h"
 #include "host/kernel/aliases.h"
 
-#include <algorithm>
-
 namespace halab::lab {
 
 std::string claimNodeName(std::string_view preferred, std::set<std::string>& taken, std::size_t lengthMax)
 {
-    const auto isAllowed = [](char c) {
-        return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9') || c == '-' || c == '_' ||
-            c == '.';
-    };
+    const auto isAllowed = [](char c) { return isAsciiWordCharacter(c) || c == '-' || c == '.'; };
     std::string stem;
     static constexpr std::size_t suffixLength = 20; // Pod names differ in their last characters.
     std::string shorter(preferred);
@@ -46,11 +43,7 @@ std::string formatNodeAlias(const NodeSpec& node, const Endpoint& endpoint, std:
     return nodePort == (isNativePort ? endpoint.port : node.webPort) ? name : name + ":" + std::to_string(nodePort);
 }
 
-void addNodeAlias(NodeSpec& node, const std::string& name)
-{
-    if (std::ranges::find(node.names, name) == node.names.end())
-        node.names.push_back(name);
-}
+void addNodeAlias(NodeSpec& node, const std::string& name) { appendUnique(node.names, name); }
 
 NodeSpec makeStandInNode(NodeKind kind, std::string_view name, std::set<std::string>& taken)
 {

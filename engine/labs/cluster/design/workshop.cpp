@@ -28,7 +28,7 @@ std::vector<std::string> webAddressesOf(const std::vector<NodeSpec>& nodes, std:
     for (const NodeKind kind : kinds)
         for (const NodeSpec& node : nodes)
             if (node.kind == kind)
-                out.push_back(node.name + ":" + std::to_string(node.webPort));
+                out.push_back(webAddressOf(node));
     return out;
 }
 
@@ -36,14 +36,11 @@ std::vector<std::string> webAddressesOf(const std::vector<NodeSpec>& nodes, std:
 /// (workshop) configuration.
 void setTargets(YamlEditor& file, const YamlPath& list, const std::vector<std::string>& targets)
 {
-    const auto has = [](const std::vector<yaml::Node>& items, const std::string& target) {
-        return std::ranges::any_of(items, [&](const yaml::Node& item) { return item.scalar == target; });
-    };
     for (const std::string& target : targets)
-        if (!has(file.at(list)->items, target))
+        if (!std::ranges::contains(file.at(list)->items, target, &yaml::Node::scalar))
             (void)file.addItem(list, "- " + target + "\n", {});
     for (std::size_t i = 0; file.at(list) && i < file.at(list)->items.size();) {
-        if (std::ranges::find(targets, file.at(list)->items[i].scalar) != targets.end())
+        if (std::ranges::contains(targets, file.at(list)->items[i].scalar))
             ++i;
         else if (!file.removeItem(list / i, {}))
             return;
@@ -75,8 +72,8 @@ std::string alertmanagerConfigFor(const std::vector<NodeSpec>& nodes)
     auto file = YamlEditor::open(text, "alertmanager.yml");
     if (!file || receiver == nodes.end())
         return text;
-    (void)file->replace({"receivers", "0", "webhook_configs", "0", "url"},
-        "http://" + receiver->name + ":" + std::to_string(receiver->webPort) + "/", {});
+    (void)file->replace(
+        {"receivers", "0", "webhook_configs", "0", "url"}, "http://" + webAddressOf(*receiver) + "/", {});
     return edit::textOf(file->lines());
 }
 

@@ -1,5 +1,6 @@
 #include "cluster/nodes/wiring.h"
 
+#include "base/append_unique.h"
 #include "base/text.h"
 #include "base/url.h"
 #include "base/yaml.h"
@@ -24,8 +25,8 @@ using Names = std::vector<std::string>;
 
 void add(const Names& nodes, Names& out)
 {
-    std::copy_if(nodes.begin(), nodes.end(), std::back_inserter(out),
-        [&](const std::string& node) { return std::find(out.begin(), out.end(), node) == out.end(); });
+    for (const std::string& node : nodes)
+        appendUnique(out, node);
 }
 
 /// Those that a job or an entry of `alertmanagers` lists: itself, or in files of the node. `folder` is that of its
@@ -112,12 +113,9 @@ void prometheusLinks(const NodeSpec& node, const yaml::Node& config, const std::
     addLinks(node.name, told, LinkLayer::Alert, out);
     for (auto i = firstLink; i < out.size(); ++i)
         out[i].wrongPort = wrongPorts[{out[i].layer, out[i].to}];
-    const auto* global = config.find("global");
-    if (const auto* labels = global ? global->find("external_labels") : nullptr)
-        for (auto i = firstLink; i < out.size(); ++i)
-            for (const auto& [name, value] : labels->members)
-                if (out[i].layer != LinkLayer::Scrape)
-                    out[i].externalLabels[name.scalar] = value.scalar;
+    for (auto i = firstLink; i < out.size(); ++i)
+        if (out[i].layer != LinkLayer::Scrape)
+            out[i].externalLabels = stringMapOf(memberAt(&config, "global.external_labels"));
 }
 
 /// `routes` is the configuration at `path` if the links are to be labelled, and otherwise nullptr.
@@ -136,9 +134,7 @@ void alertmanagerLinks(const NodeSpec& node, const std::string& path, const yaml
             if (const auto [entry, isFirst] = wrongPorts.try_emplace(target, port); !isFirst && port == 0)
                 entry->second = 0;
         for (const auto& target : names.resolve(node, service.endpoint))
-            for (const auto& name : service.receivers)
-                if (std::ranges::count(configuredNames[target], name) == 0)
-                    configuredNames[target].push_back(name);
+            add(service.receivers, configuredNames[target]);
     }
     const auto firstLink = out.size();
     addLinks(node.name, receivers, LinkLayer::Notification, out);
@@ -164,12 +160,12 @@ void targetLinks(
 
 } // namespace wiring_detail
 
-std::vector<LinkView> wiringOf(const Exercise& exercise)
+std::vector<LinkView> wiringOf(const std::vector<NodeSpec>& nodes, bool labelsRoutes)
 {
     std::vector<LinkView> out;
-    const NodeNameResolver names(exercise.nodes);
+    const NodeNameResolver names(nodes);
     wiring_detail::ScrapedNodes scraped;
-    for (const auto& node : exercise.nodes) {
+    for (const auto& node : nodes) {
         for (const auto& [path, text] : node.files) {
             const auto config = yaml::load(text, path, yaml::Dialect::GoV2);
             if (!config)
@@ -177,13 +173,13 @@ std::vector<LinkView> wiringOf(const Exercise& exercise)
             if (node.kind == NodeKind::Prometheus)
                 wiring_detail::prometheusLinks(node, *config, path.substr(0, path.rfind('/') + 1), names, scraped, out);
             else if (node.kind == NodeKind::Alertmanager && config->find("receivers"))
-                wiring_detail::alertmanagerLinks(node, path, exercise.isCluster() ? &*config : nullptr, names, out);
+                wiring_detail::alertmanagerLinks(node, path, labelsRoutes ? &*config : nullptr, names, out);
         }
         if (const auto flag = kindOf(node.kind).targetFlag; !flag.empty())
             wiring_detail::targetLinks(node, flag, names, out);
         if (node.kind != NodeKind::Alertmanager)
             continue;
-        for (const auto& other : exercise.nodes) {
+        for (const auto& other : nodes) {
             if (other.kind == NodeKind::Alertmanager && other.name != node.name)
                 out.push_back({.from = node.name, .to = other.name, .layer = LinkLayer::Gossip});
         }
@@ -198,26 +194,27 @@ std::vector<LinkView> wiringOf(const Exercise& exercise)
     return out;
 }
 
-std::map<std::string, std::size_t> peerGroupsOf(const Exercise& exercise)
+std::map<std::string, std::size_t> peerGroupsOf(const std::vector<NodeSpec>& nodes)
 {
     const auto gossips = [](const NodeSpec& node) {
         return node.kind == NodeKind::Alertmanager &&
             std::ranges::count(node.arguments, "--cluster.listen-address=") == 0;
     };
     constexpr std::string_view flag = "--cluster.peer=";
-    const NodeNameResolver names(exercise.nodes);
+    const NodeNameResolver names(nodes);
     std::map<std::string, std::size_t> groups;
-    for (const auto& node : exercise.nodes)
+    for (const auto& node : nodes)
         groups.emplace(node.name, groups.size());
     const auto join = [&](std::size_t kept, std::size_t merged) {
         for (auto& [name, group] : groups)
             group = group == merged ? kept : group;
     };
-    for (const auto& node : exercise.nodes)
+    for (const auto& node : nodes)
         for (const auto& argument : node.arguments)
             if (gossips(node) && argument.starts_with(flag))
                 for (const auto& peer : names.resolve(node, argument.substr(flag.size())))
-                    if (const auto* other = exercise.node(peer); other && gossips(*other))
+                    if (const auto other = std::ranges::find(nodes, peer, &NodeSpec::name);
+                        other != nodes.end() && gossips(*other))
                         join(groups.at(node.name), groups.at(peer));
     return groups;
 }

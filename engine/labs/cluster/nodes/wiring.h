@@ -13,12 +13,13 @@
 
 namespace halab::lab {
 
-/// Links in a stable order, rates and faults empty.
-std::vector<LinkView> wiringOf(const Exercise& exercise);
+/// Links in a stable order, rates and faults empty. `labelsRoutes` fills in LinkView::routeText.
+std::vector<LinkView> wiringOf(const std::vector<NodeSpec>& nodes, bool labelsRoutes = false);
+inline std::vector<LinkView> wiringOf(const Exercise& lab) { return wiringOf(lab.nodes, lab.isCluster()); }
 
 /// Returns a gossip group number for each node. Alertmanagers share a number if --cluster.peer flags connect them,
 /// directly or transitively.
-std::map<std::string, std::size_t> peerGroupsOf(const Exercise& exercise);
+std::map<std::string, std::size_t> peerGroupsOf(const std::vector<NodeSpec>& nodes);
 
 /// Counts the messages on each link over the last five seconds of the world.
 class Traffic {

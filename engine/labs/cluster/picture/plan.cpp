@@ -47,7 +47,7 @@ std::string receiverTitleOf(const Snapshot& snapshot, const NodeView& node)
 Snapshot staticSnapshotOf(const Exercise& exercise)
 {
     Snapshot out;
-    const auto groups = peerGroupsOf(exercise);
+    const auto groups = peerGroupsOf(exercise.nodes);
     for (const auto& spec : exercise.nodes) {
         auto& node = out.nodes.emplace_back();
         node.name = spec.name;

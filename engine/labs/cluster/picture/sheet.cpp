@@ -19,16 +19,13 @@ bool isUtf8ContinuationByte(char byte) { return (static_cast<unsigned char>(byte
 /// Estimates the width of `text`. The result is slightly more than its width in DejaVu Sans, the widest common font.
 double estimatedWidth(const std::string& text, double fontSize, bool isBold)
 {
-    const auto isOneOf = [](std::string_view characters, char c) {
-        return characters.find(c) != std::string_view::npos;
-    };
     double width = 0;
     for (const char c : text) {
         if (isUtf8ContinuationByte(c))
             continue;
-        if (isOneOf(" .,:;'|!-()/fijlrtI", c))
+        if (std::string_view(" .,:;'|!-()/fijlrtI").contains(c))
             width += 0.38;
-        else if (isOneOf("mwMW@%", c) || static_cast<unsigned char>(c) >= 0xE0)
+        else if (std::string_view("mwMW@%").contains(c) || static_cast<unsigned char>(c) >= 0xE0)
             width += 1;
         else
             width += c >= '0' && c <= 'z' && (c <= '9' || c >= 'a') ? 0.62 : 0.76;

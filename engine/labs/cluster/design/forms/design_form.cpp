@@ -1,6 +1,7 @@
 #include "cluster/design/forms/design_form.h"
 
 #include "alertmanager/config/config.h"
+#include "base/append_unique.h"
 #include "base/durations.h"
 #include "base/i18n.h"
 #include "base/text.h"
@@ -256,10 +257,9 @@ std::vector<std::string> listDesignParts(const ClusterDesign& design, PartKind k
     for (const NodeSpec& node : design.nodes) {
         if (kind == PartKind::Server && (node.kind == NodeKind::Prometheus || node.kind == NodeKind::Alertmanager))
             out.push_back(node.name);
-        for (std::string& name :
-            node.kind == definition.serverKind ? definition.list(node) : std::vector<std::string>())
-            if (!std::ranges::contains(out, name))
-                out.push_back(std::move(name));
+        if (node.kind == definition.serverKind)
+            for (const std::string& name : definition.list(node))
+                appendUnique(out, name);
     }
     return out;
 }

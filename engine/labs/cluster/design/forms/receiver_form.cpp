@@ -1,7 +1,6 @@
 // The form of a receiver: its service, the files with its secrets, and which alerts it gets.
 #include "alertmanager/config/matcher_parser.h"
 #include "base/durations.h"
-#include "base/file_path.h"
 #include "base/i18n.h"
 #include "base/text.h"
 #include "base/url.h"
@@ -45,11 +44,6 @@ std::string inlineKeyOf(const ServiceSetting& setting)
 {
     const std::string_view key = setting.key;
     return std::string(key.substr(0, key.rfind("_file")));
-}
-
-bool hasSecret(const std::string& url)
-{
-    return redact::Redactor({.scope = redact::RedactionScope::Recognized}).redactValue({}, "webhook_url", url) != url;
 }
 
 /// Returns the rule whose alert is the only one that `matchers` select, if that rule is a heartbeat.
@@ -128,7 +122,8 @@ FormValues readReceiver(const FormContext& context)
         out["service"] = isHeartbeat ? heartbeatService : service.keyword;
         for (const ServiceSetting& setting : service.settings) {
             const std::string value = memberText(&integrations.front(), setting.key);
-            out[setting.key] = setting.type == ServiceSetting::Type::PublicUrl && hasSecret(value) ? "" : value;
+            out[setting.key] =
+                setting.type == ServiceSetting::Type::PublicUrl && redact::isSecretWebhookUrl(value) ? "" : value;
         }
         break;
     }
@@ -167,7 +162,7 @@ std::string findSettingProblem(const ServiceSetting& setting, const FormValues& 
     if (setting.type == PublicUrl && !value.empty()) {
         if (const auto url = parseUrl(value); !url || !url->scheme.starts_with("http") || url->host.empty())
             return I18n::tr("Enter a URL that starts with http:// or https://.");
-        return hasSecret(value)
+        return redact::isSecretWebhookUrl(value)
             ? I18n::tr("This URL has a secret. Leave this field empty, so that it is read from a file.")
             : "";
     }

@@ -1,4 +1,5 @@
 // The form of an alerting rule: its name, expression, waiting time, severity and summary.
+#include "base/ascii.h"
 #include "base/i18n.h"
 #include "base/spelling.h"
 #include "base/text.h"
@@ -42,20 +43,15 @@ FormValues readRule(const FormContext& context)
         return defaultsOfNewRule(context);
     auto labels = stringMapOf(memberOf(&rule->node, "labels"));
     labels.erase("severity");
-    const auto entryOf = [&](const char* map, const char* key) {
-        const auto* found = rule->node.find(map);
-        return found ? memberText(found, key) : std::string();
-    };
     return {{nameField, rule->alert()}, {"expression", trimSpace(memberText(&rule->node, "expr"))},
-        {"for", memberText(&rule->node, "for")}, {"severity", entryOf("labels", "severity")},
-        {labelsField, formatLabelsValue(labels)}, {"summary", trimSpace(entryOf("annotations", "summary"))}};
+        {"for", memberText(&rule->node, "for")}, {"severity", memberText(memberOf(&rule->node, "labels"), "severity")},
+        {labelsField, formatLabelsValue(labels)},
+        {"summary", trimSpace(memberText(memberOf(&rule->node, "annotations"), "summary"))}};
 }
 
 std::string findAlertNameProblem(const FormContext& context, const std::string& name)
 {
-    const auto isLetter = [](char c) { return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || c == '_'; };
-    const auto isAllowed = [&](char c) { return isLetter(c) || (c >= '0' && c <= '9'); };
-    if (name.empty() || !isLetter(name.front()) || !std::ranges::all_of(name, isAllowed))
+    if (name.empty() || isAsciiDigit(name.front()) || !std::ranges::all_of(name, isAsciiWordCharacter))
         return I18n::tr("Use letters, digits and underscores, as in DiskAlmostFull.");
     return findNameProblem(name, context, listRuleNames(context.server));
 }

@@ -55,11 +55,9 @@ FormValues readServer(const FormContext& context)
         {"retention", lastFlagValue(server, retentionFlagOf(server))},
         {"external_url", lastFlagValue(server, externalUrlFlag)}};
     const auto config = loadMainConfig(server).value_or(yaml::Node());
-    for (const IntervalSetting& setting : intervalSettings) {
-        const auto* section = config.find(setting.section);
+    for (const IntervalSetting& setting : intervalSettings)
         if (setting.kind == server.kind)
-            out[setting.key] = section ? memberText(section, setting.key) : std::string();
-    }
+            out[setting.key] = memberText(memberOf(&config, setting.section), setting.key);
     return out;
 }
 

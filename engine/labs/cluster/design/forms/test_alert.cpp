@@ -6,6 +6,7 @@
 #include "base/i18n.h"
 #include "base/json.h"
 #include "base/text.h"
+#include "base/yaml_access.h"
 #include "cluster/design/forms/alerting_rules.h"
 #include "cluster/design/link_settings.h"
 #include "cluster/design/stand_ins.h"
@@ -24,44 +25,10 @@ namespace {
 
 using AlertLabelMap = std::map<std::string, std::string>;
 
-/// The routing tree of one Alertmanager.
-class TestAlertRouter {
-public:
-    explicit TestAlertRouter(const NodeSpec& server)
-    {
-        const auto path = mainConfigPathOf(server);
-        if (auto config = alertmanager::loadConfig(
-                path.empty() ? "" : server.files.at(path), path, alertmanagerReleaseOf(server))) {
-            m_root = alertmanager::Route::build(config->route);
-            for (const auto& receiver : config->receivers)
-                if (!receiver.integrations.empty())
-                    m_notifying.push_back(receiver.name);
-        }
-    }
-
-    /// Returns the receivers with an integration that get an alert with these labels.
-    std::vector<std::string> receiversOf(const AlertLabelMap& labels) const
-    {
-        std::vector<std::string> out;
-        if (m_root)
-            for (const auto* route : m_root->match(model::Labels::from({labels.begin(), labels.end()})))
-                if (const std::string& name = route->options().receiver;
-                    std::ranges::contains(m_notifying, name) && !std::ranges::contains(out, name))
-                    out.push_back(name);
-        return out;
-    }
-
-private:
-    std::unique_ptr<alertmanager::Route> m_root;
-    std::vector<std::string> m_notifying;
-};
-
 AlertLabelMap labelsOfRule(const DesignedRule& rule)
 {
-    AlertLabelMap out{{"alertname", rule.alert()}};
-    if (const auto* labels = rule.node.find("labels"))
-        for (const auto& [name, value] : labels->members)
-            out[name.scalar] = value.scalar;
+    auto out = stringMapOf(memberOf(&rule.node, "labels"));
+    out.try_emplace("alertname", rule.alert());
     return out;
 }
 
@@ -88,13 +55,20 @@ void collectExampleLabels(const deploy::DeployedRoute& route, AlertLabelMap labe
 std::optional<AlertLabelMap> chooseTestLabels(
     const ClusterDesign& design, const NodeSpec& server, const std::string& receiver)
 {
+    const auto path = mainConfigPathOf(server);
+    const auto config =
+        alertmanager::loadConfig(path.empty() ? "" : server.files.at(path), path, alertmanagerReleaseOf(server));
+    const auto* configured = config ? config->receiver(receiver) : nullptr;
+    if (!configured || configured->integrations.empty())
+        return std::nullopt;
     std::vector<AlertLabelMap> candidates;
     collectExampleLabels(readRoutesOf(server).route, {{"alertname", "TestAlert"}, {"job", "test"}}, candidates);
     std::ranges::transform(listAlertingRules(design.nodes), std::back_inserter(candidates), labelsOfRule);
-    const TestAlertRouter routing(server);
+    const auto root = alertmanager::Route::build(config->route);
     for (const AlertLabelMap& labels : candidates)
-        if (std::ranges::contains(routing.receiversOf(labels), receiver))
-            return labels;
+        for (const auto* route : root->match(model::Labels::from({labels.begin(), labels.end()})))
+            if (route->options().receiver == receiver)
+                return labels;
     return std::nullopt;
 }
 

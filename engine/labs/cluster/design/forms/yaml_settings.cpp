@@ -56,6 +56,21 @@ Status editNodeConfig(NodeSpec& node, const FileEdit& change)
     return editNodeFile(node, path, change);
 }
 
+Status editConfigFiles(NodeSpec& node, bool (*isConfig)(const edit::YamlEditor&),
+    const std::function<Result<bool>(edit::YamlEditor&)>& change)
+{
+    for (auto& [path, text] : node.files) {
+        auto file = edit::YamlEditor::open(text, path);
+        if (!file || !isConfig(*file))
+            continue;
+        const auto isChanged = change(*file);
+        HALAB_TRY(isChanged);
+        if (*isChanged)
+            text = edit::textOf(file->lines());
+    }
+    return {};
+}
+
 Status setYamlText(edit::YamlEditor& file, const edit::YamlPath& map, const std::string& key, const std::string& value)
 {
     if (value.empty())

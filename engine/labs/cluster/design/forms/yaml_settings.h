@@ -18,6 +18,9 @@ using FileEdit = std::function<Status(edit::YamlEditor& file)>;
 Status editNodeFile(NodeSpec& node, const std::string& path, const FileEdit& change);
 /// Edits the file that --config.file names.
 Status editNodeConfig(NodeSpec& node, const FileEdit& change);
+/// Applies `change` to each file of `node` that `isConfig` accepts. `change` returns whether it modified the file.
+Status editConfigFiles(NodeSpec& node, bool (*isConfig)(const edit::YamlEditor&),
+    const std::function<Result<bool>(edit::YamlEditor&)>& change);
 
 /// Sets a text in a mapping, which is created if needed. An empty `value` removes the key.
 Status setYamlText(edit::YamlEditor& file, const edit::YamlPath& map, const std::string& key, const std::string& value);
