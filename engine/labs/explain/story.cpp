@@ -1,5 +1,6 @@
 #include "explain/story.h"
 
+#include "base/append_unique.h"
 #include "base/i18n.h"
 #include "explain/diagnoses/ambiguous_failures.h"
 #include "explain/diagnoses/attempts.h"
@@ -164,9 +165,8 @@ NotificationStory buildStory(const HistoryAnalysis& analysis, const std::vector<
     }
     for (const auto* history : related) {
         addFailureExplanations(analysis, *history, arrivals, out);
-        if (history->target.group != out.target.group &&
-            std::ranges::count(out.relatedGroups, history->target.group) == 0)
-            out.relatedGroups.push_back(history->target.group);
+        if (history->target.group != out.target.group)
+            appendUnique(out.relatedGroups, history->target.group);
     }
     // A user reading logs may mistake two alerts with the same name for one. In a lab, the receiver's list shows both.
     const auto* sameName = analysis.relatedGroups.findSameNameNotification(*related.front());
@@ -235,8 +235,7 @@ void noteRepeatedIntegrations(std::vector<NotificationStory>& stories)
 
 bool NotificationStory::hasAnomaly() const
 {
-    return std::any_of(explanations.begin(), explanations.end(),
-        [](const auto& explanation) { return !explanation.diagnosis.isExpected; });
+    return std::ranges::any_of(explanations, [](const auto& explanation) { return !explanation.diagnosis.isExpected; });
 }
 
 std::optional<std::size_t> NotificationStory::findExplanationAt(Time received) const
@@ -288,10 +287,9 @@ DiagnosisReport explain(ClusterHistory clusterHistory)
     const auto begin = [](const NotificationStory& story) {
         return story.timeline.empty() ? Time::max() : story.timeline.front().at;
     };
-    std::stable_sort(
-        out.stories.begin(), out.stories.end(), [&](const NotificationStory& a, const NotificationStory& b) {
-            return a.hasAnomaly() != b.hasAnomaly() ? a.hasAnomaly() : begin(a) < begin(b);
-        });
+    std::ranges::stable_sort(out.stories, [&](const NotificationStory& a, const NotificationStory& b) {
+        return a.hasAnomaly() != b.hasAnomaly() ? a.hasAnomaly() : begin(a) < begin(b);
+    });
     if (!out.files.empty()) {
         foldSimilarStories(out.stories);
         noteRepeatedIntegrations(out.stories);

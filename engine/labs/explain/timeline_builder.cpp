@@ -40,8 +40,7 @@ std::string describeFlush(const HistoryEvent& event)
 {
     if (event.number <= 0) // the line's alerts could not be parsed
         return I18n::tr("flushed the group");
-    const auto resolved =
-        std::count_if(event.alerts.begin(), event.alerts.end(), [](const auto& alert) { return !alert.isFiring; });
+    const auto resolved = std::ranges::count(event.alerts, false, &AlertRef::isFiring);
     return formatText(I18n::tr("flushed the group: %1%2"),
         {formatCount(static_cast<std::size_t>(event.number), "alert"),
             (resolved > 0 ? formatText(I18n::tr(", %1 resolved"), {std::to_string(resolved)}) : "")});

@@ -6,6 +6,7 @@
 #include "explain/formatting.h"
 
 #include <algorithm>
+#include <functional>
 #include <iterator>
 #include <map>
 #include <set>
@@ -20,8 +21,7 @@ using Phrases = std::vector<std::string_view>;
 
 bool containsAnyPhrase(std::string_view text, const Phrases& phrases)
 {
-    return std::ranges::any_of(
-        phrases, [&](std::string_view phrase) { return text.find(phrase) != std::string_view::npos; });
+    return std::ranges::any_of(phrases, [&](std::string_view phrase) { return text.contains(phrase); });
 }
 
 /// Whether a failed attempt to send a notification reached the receiver, judging by the attempt's error message.
@@ -99,11 +99,11 @@ SendOutcome makeSendOutcome(
     return out;
 }
 
-int sumOverOutcomes(const std::vector<SendOutcome>& outcomes, int (*valueOf)(const SendOutcome& outcome))
+template <class Member> int sumOverOutcomes(const std::vector<SendOutcome>& outcomes, Member member)
 {
     int out = 0;
     for (const auto& outcome : outcomes)
-        out += valueOf(outcome);
+        out += std::invoke(member, outcome);
     return out;
 }
 
@@ -207,8 +207,7 @@ NotificationExplanation explainRetries(const GroupHistory& history, const std::v
 {
     const auto receiver = receiverDisplayName(history);
     const auto error = lastError(outcomes);
-    const int possibleDeliveries =
-        sumOverOutcomes(outcomes, [](const SendOutcome& outcome) { return outcome.possibleDeliveries(); });
+    const int possibleDeliveries = sumOverOutcomes(outcomes, &SendOutcome::possibleDeliveries);
     NotificationExplanation out{.cause = "retries"};
     out.diagnosis.applies = Certainty::Yes;
     out.diagnosis.isExpected = possibleDeliveries == 0;
@@ -223,7 +222,7 @@ NotificationExplanation explainRetries(const GroupHistory& history, const std::v
     out.diagnosis.summary = formatText(I18n::tr("%1 may have received %2, because Alertmanager tried again: %3."),
         {receiver, formatCount(static_cast<std::size_t>(possibleDeliveries), "more notification"),
             formatAttemptCounts(outcomes)});
-    const int rejected = sumOverOutcomes(outcomes, [](const SendOutcome& outcome) { return outcome.rejectedAttempts; });
+    const int rejected = sumOverOutcomes(outcomes, &SendOutcome::rejectedAttempts);
     out.diagnosis.details = error.empty()
         ? I18n::tr("The logs do not say why the other attempts failed. They may have arrived all the same.")
         : formatText(rejected == possibleDeliveries
@@ -237,13 +236,12 @@ NotificationExplanation explainRetries(const GroupHistory& history, const std::v
 NotificationExplanation explainInterruptions(const GroupHistory& history, const std::vector<SendOutcome>& outcomes)
 {
     const auto receiver = receiverDisplayName(history);
-    const int possibleDeliveries =
-        sumOverOutcomes(outcomes, [](const SendOutcome& outcome) { return outcome.possibleDeliveries(); });
+    const int possibleDeliveries = sumOverOutcomes(outcomes, &SendOutcome::possibleDeliveries);
     NotificationExplanation out{.cause = "interrupted"};
     out.diagnosis = {.applies = Certainty::Yes,
         .summary = formatText(I18n::tr("%1 may have received %2: %3."),
             {receiver, formatCount(static_cast<std::size_t>(possibleDeliveries), "more notification"),
-                joined(outcomes, "; ", [](const SendOutcome& outcome) { return outcome.interruption; })}),
+                joined(outcomes, "; ", &SendOutcome::interruption)}),
         .details = I18n::tr("An Alertmanager only notes a notification in its log once the receiver has confirmed it. "
                             "Without this entry, the notification is sent again."),
         .advice = receiverLogAdvice(receiver)};
@@ -274,9 +272,8 @@ std::vector<NotificationExplanation> explainFailedSends(
 Diagnosis diagnoseUndelivered(const GroupHistory& history, const std::vector<SendOutcome>& outcomes)
 {
     const auto receiver = receiverDisplayName(history);
-    const int unanswered =
-        sumOverOutcomes(outcomes, [](const SendOutcome& outcome) { return outcome.unansweredAttempts; });
-    const int rejected = sumOverOutcomes(outcomes, [](const SendOutcome& outcome) { return outcome.rejectedAttempts; });
+    const int unanswered = sumOverOutcomes(outcomes, &SendOutcome::unansweredAttempts);
+    const int rejected = sumOverOutcomes(outcomes, &SendOutcome::rejectedAttempts);
     Diagnosis out{.applies = Certainty::Yes, .details = lastError(outcomes)};
     if (unanswered == 0) {
         out.summary =

@@ -15,12 +15,6 @@ namespace halab::explain {
 
 namespace {
 
-std::vector<AlertRef> sortedAlerts(std::vector<AlertRef> alerts)
-{
-    std::ranges::sort(alerts);
-    return alerts;
-}
-
 /// Returns the notification that delivered the alerts of `flush` in its place, or nullptr. Only the first notification
 /// after `flush` is considered. It must have the same alerts, and its own flush must be within flushRoundMax of
 /// `flush`. Also returns nullptr if the last notification before `flush` already had these alerts.
@@ -28,78 +22,15 @@ const SentNotification* findReplacementNotification(const GroupHistory& history,
 {
     const auto& notifications = history.notifications;
     const auto next = std::ranges::upper_bound(notifications, flush.at, {}, &SentNotification::at);
-    const auto alerts = sortedAlerts(flush.alerts);
+    auto alerts = flush.alerts;
+    std::ranges::sort(alerts);
     const bool wasAlreadyNotified = next != notifications.begin() && std::prev(next)->alerts == alerts;
     const bool isSame = next != notifications.end() && next->flushedAt && next->alerts == alerts &&
         std::chrono::abs(*next->flushedAt - flush.at) < flushRoundMax;
     return isSame && !wasAlreadyNotified ? &*next : nullptr;
 }
 
-class InterruptedSendFinder {
-public:
-    InterruptedSendFinder(
-        const ClusterHistory& clusterHistory, const ClusterTimeline& cluster, const GroupHistory& history)
-        : m_clusterHistory(clusterHistory)
-        , m_cluster(cluster)
-        , m_history(history)
-    {
-    }
-
-    std::vector<SendOutcome> run()
-    {
-        std::map<std::string, const HistoryEvent*> pendingFlushes; // by member: the last flush without a known outcome
-        for (const auto* event : m_history.events) {
-            auto& flush = pendingFlushes[event->member];
-            if (flush != nullptr && m_cluster.wasStarted(event->member, flush->at, event->at))
-                addIfInterrupted(*std::exchange(flush, nullptr), true);
-            if (event->kind == HistoryEventKind::Flushed)
-                flush = event;
-            else if (endsFlush(*event))
-                flush = nullptr;
-        }
-        for (const auto& [member, flush] : pendingFlushes)
-            if (flush != nullptr)
-                addIfInterrupted(*flush, m_cluster.wasStarted(member, flush->at, Time::max()));
-        return std::move(m_outcomes);
-    }
-
-private:
-    /// Records an interrupted send attempt if `flush`, which has no logged outcome, appears to have been cut short.
-    /// Applies only to the Alertmanager at cluster position 0, because only that Alertmanager is certain to have
-    /// started sending.
-    void addIfInterrupted(const HistoryEvent& flush, bool hasRestarted)
-    {
-        const auto member = m_clusterHistory.members.find(flush.member);
-        const auto* next = findReplacementNotification(m_history, flush);
-        const bool isFromLog = flush.source.traceEventId == 0 && member != m_clusterHistory.members.end();
-        if (!isFromLog || next == nullptr || m_cluster.position(flush.member, flush.at) != 0)
-            return;
-        if (!hasRestarted && next->at <= member->second.until) // the log continues and would show an attempt
-            return;
-        m_outcomes.push_back({.member = flush.member,
-            .at = flush.at,
-            .attempts = 1,
-            .unansweredAttempts = 1,
-            .interruption = hasRestarted
-                ? formatText(I18n::tr("%1 flushed the group, and crashed or was killed before the answer came"),
-                      {flush.member})
-                : formatText(I18n::tr("the log of %1 ends %2 after it flushed the group"),
-                      {flush.member, formatHumanDuration(member->second.until - flush.at)})});
-    }
-
-    const ClusterHistory& m_clusterHistory;
-    const ClusterTimeline& m_cluster;
-    const GroupHistory& m_history;
-    std::vector<SendOutcome> m_outcomes;
-};
-
 } // namespace
-
-bool endsFlush(const HistoryEvent& event)
-{
-    return event.kind == HistoryEventKind::Sent || event.kind == HistoryEventKind::AttemptFailed ||
-        event.kind == HistoryEventKind::GaveUp || event.kind == HistoryEventKind::Skipped;
-}
 
 std::string describeInterruption(const ClusterHistory& clusterHistory, const HistoryEvent& gaveUp)
 {
@@ -121,7 +52,41 @@ std::string describeInterruption(const ClusterHistory& clusterHistory, const His
 std::vector<SendOutcome> findInterruptedSends(
     const ClusterHistory& clusterHistory, const ClusterTimeline& cluster, const GroupHistory& history)
 {
-    return InterruptedSendFinder(clusterHistory, cluster, history).run();
+    std::vector<SendOutcome> out;
+    // Only the Alertmanager at cluster position 0 is certain to have started sending after a flush without an outcome.
+    const auto addIfInterrupted = [&](const HistoryEvent& flush, bool hasRestarted) {
+        const auto member = clusterHistory.members.find(flush.member);
+        const auto* next = findReplacementNotification(history, flush);
+        const bool isFromLog = flush.source.traceEventId == 0 && member != clusterHistory.members.end();
+        if (!isFromLog || next == nullptr || cluster.position(flush.member, flush.at) != 0)
+            return;
+        if (!hasRestarted && next->at <= member->second.until) // the log continues and would show an attempt
+            return;
+        out.push_back({.member = flush.member,
+            .at = flush.at,
+            .attempts = 1,
+            .unansweredAttempts = 1,
+            .interruption = hasRestarted
+                ? formatText(I18n::tr("%1 flushed the group, and crashed or was killed before the answer came"),
+                      {flush.member})
+                : formatText(I18n::tr("the log of %1 ends %2 after it flushed the group"),
+                      {flush.member, formatHumanDuration(member->second.until - flush.at)})});
+    };
+
+    std::map<std::string, const HistoryEvent*> pendingFlushes; // by member: the last flush without a known outcome
+    for (const auto* event : history.events) {
+        auto& flush = pendingFlushes[event->member];
+        if (flush != nullptr && cluster.wasStarted(event->member, flush->at, event->at))
+            addIfInterrupted(*std::exchange(flush, nullptr), true);
+        if (event->kind == HistoryEventKind::Flushed)
+            flush = event;
+        else if (endsFlush(*event))
+            flush = nullptr;
+    }
+    for (const auto& [member, flush] : pendingFlushes)
+        if (flush != nullptr)
+            addIfInterrupted(*flush, cluster.wasStarted(member, flush->at, Time::max()));
+    return out;
 }
 
 } // namespace halab::explain

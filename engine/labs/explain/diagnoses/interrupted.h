@@ -10,9 +10,6 @@
 
 namespace halab::explain {
 
-/// Returns true if `event` shows what happened after a group was flushed: a send succeeded, failed or was skipped.
-bool endsFlush(const HistoryEvent& event);
-
 /// Returns why a send was cancelled, e.g. "a was stopped before the answer came", or an empty string for other
 /// failures.
 std::string describeInterruption(const ClusterHistory& clusterHistory, const HistoryEvent& gaveUp);

@@ -4,6 +4,7 @@
 #include "base/human_duration.h"
 #include "base/i18n.h"
 #include "explain/diagnoses/ambiguous_failures.h"
+#include "explain/diagnoses/diagnoses.h"
 #include "explain/formatting.h"
 #include "explain/send_error.h"
 #include "model/matcher.h"
@@ -18,6 +19,8 @@
 namespace halab::explain {
 
 namespace {
+
+using diagnoses::ruledOut;
 
 /// The input for diagnosing a missing notification.
 struct UnnotifiedGroup {
@@ -56,21 +59,19 @@ bool hasUnansweredAttempt(const UnnotifiedGroup& group)
 
 Diagnosis checkNoResponse(const UnnotifiedGroup& group)
 {
-    return hasUnansweredAttempt(group) ? diagnoseUndelivered(group.history, group.outcomes)
-                                       : Diagnosis{.applies = Certainty::No};
+    return hasUnansweredAttempt(group) ? diagnoseUndelivered(group.history, group.outcomes) : ruledOut();
 }
 
 Diagnosis checkRejected(const UnnotifiedGroup& group)
 {
-    return group.outcomes.empty() ? Diagnosis{.applies = Certainty::No}
-                                  : diagnoseUndelivered(group.history, group.outcomes);
+    return group.outcomes.empty() ? ruledOut() : diagnoseUndelivered(group.history, group.outcomes);
 }
 
 Diagnosis checkMuted(const UnnotifiedGroup& group)
 {
     const auto* event = lastUncancelledEvent(group.history, HistoryEventKind::Skipped);
     return event == nullptr || event->text.empty()
-        ? Diagnosis{.applies = Certainty::No}
+        ? ruledOut()
         : expectedCause(formatText(I18n::tr("No notification came because of %1."), {event->text}));
 }
 
@@ -94,7 +95,7 @@ Diagnosis checkSilenced(const UnnotifiedGroup& group)
     const auto* flush = lastUncancelledEvent(group.history, HistoryEventKind::Flushed);
     for (const auto& silence : group.clusterHistory.silences) {
         const bool wasActive = flush != nullptr && silence.startsAt <= flush->at && silence.endsAt > flush->at;
-        const bool matches = std::all_of(silence.matchers.begin(), silence.matchers.end(),
+        const bool matches = std::ranges::all_of(silence.matchers,
             [&](const model::Matcher& matcher) { return labels.has(matcher.name()) && matcher.matches(labels); });
         if (wasActive && matches)
             return expectedCause(formatText(I18n::tr("No notification came because of a silence by %1: %2"),
@@ -102,13 +103,12 @@ Diagnosis checkSilenced(const UnnotifiedGroup& group)
                 formatText(I18n::tr("The silence ends at %1 on %2, unless somebody expires it earlier."),
                     {formatTimeOfDay(silence.endsAt).substr(0, 8), formatLongDate(silence.endsAt)}));
     }
-    return {.applies = Certainty::No};
+    return ruledOut();
 }
 
 Diagnosis checkAmbiguousFailure(const UnnotifiedGroup& group)
 {
-    return group.history.ambiguousFailures.empty() ? Diagnosis{.applies = Certainty::No}
-                                                   : diagnoseAmbiguousFailures(group.history);
+    return group.history.ambiguousFailures.empty() ? ruledOut() : diagnoseAmbiguousFailures(group.history);
 }
 
 Diagnosis checkResolvedBeforeFlush(const UnnotifiedGroup& group)
@@ -117,13 +117,13 @@ Diagnosis checkResolvedBeforeFlush(const UnnotifiedGroup& group)
     for (const auto* event : group.history.events) {
         if (event->kind != HistoryEventKind::Flushed || event->alerts.empty())
             continue;
-        if (std::any_of(event->alerts.begin(), event->alerts.end(), [](const auto& alert) { return alert.isFiring; }))
-            return {.applies = Certainty::No};
+        if (std::ranges::any_of(event->alerts, &AlertRef::isFiring))
+            return ruledOut();
         isResolved = true;
     }
     return isResolved
         ? expectedCause(I18n::tr("No notification came because the alerts were resolved before the group was flushed."))
-        : Diagnosis{.applies = Certainty::No};
+        : ruledOut();
 }
 
 /// Checks whether the alert group is older than the logs or the selected time range, so that its notification may have
@@ -132,7 +132,7 @@ Diagnosis checkOlderThanLogs(const UnnotifiedGroup& group)
 {
     const auto found = std::ranges::find(group.history.events, HistoryEventKind::Flushed, &HistoryEvent::kind);
     if (found == group.history.events.end() || (*found)->alerts.empty())
-        return {.applies = Certainty::No};
+        return ruledOut();
     const auto& flush = **found;
     if (group.clusterHistory.olderGroups.contains(group.history.target.group))
         return expectedCause(I18n::tr("The group is older than this time range, so the notification may have been sent "
@@ -140,14 +140,14 @@ Diagnosis checkOlderThanLogs(const UnnotifiedGroup& group)
     const auto isReceipt = [&](const HistoryEvent& event) {
         return event.kind == HistoryEventKind::AlertReceived && event.member == flush.member &&
             std::ranges::any_of(event.alerts, [&](const AlertRef& alert) {
-                return std::ranges::find(flush.alerts, alert.name, &AlertRef::name) != flush.alerts.end();
+                return std::ranges::contains(flush.alerts, alert.name, &AlertRef::name);
             });
     };
     // Search backwards: alerts are resent regularly, so a match is usually close.
     const auto& events = group.clusterHistory.events;
     const auto end = events.begin() + (&flush - events.data());
     return std::any_of(std::make_reverse_iterator(end), events.rend(), isReceipt)
-        ? Diagnosis{.applies = Certainty::No}
+        ? ruledOut()
         : expectedCause(
               I18n::tr("The alerts are older than these logs, so the notification may have been sent before."));
 }
@@ -171,7 +171,7 @@ Diagnosis checkLogsEndEarly(const UnnotifiedGroup& group)
         return event->kind == HistoryEventKind::Flushed && logCoversPeerWait(group, *event);
     });
     if (flush == nullptr || isCovered)
-        return {.applies = Certainty::No};
+        return ruledOut();
     const auto until = group.clusterHistory.members.at(flush->member).until;
     return confirmedCause(formatText(I18n::tr("The log of %1 ends %2 after the flush, before a notification was sent."),
         {flush->member, formatHumanDuration(until - flush->at)}));

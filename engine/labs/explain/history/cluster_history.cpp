@@ -9,8 +9,7 @@ namespace halab::explain {
 /// Sorts the events by time. Events are large, so it sorts their indexes first and then moves each event only once.
 void ClusterHistory::sort()
 {
-    if (std::is_sorted(
-            events.begin(), events.end(), [](const HistoryEvent& a, const HistoryEvent& b) { return a.at < b.at; }))
+    if (std::ranges::is_sorted(events, {}, &HistoryEvent::at))
         return;
     std::vector<std::pair<Time, std::size_t>> order;
     order.reserve(events.size());

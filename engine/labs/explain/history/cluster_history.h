@@ -176,6 +176,13 @@ struct HistoryEvent {
     }
 };
 
+/// Returns true if `event` shows what happened after a group was flushed: a send succeeded, failed or was skipped.
+inline bool endsFlush(const HistoryEvent& event)
+{
+    return event.kind == HistoryEventKind::Sent || event.kind == HistoryEventKind::AttemptFailed ||
+        event.kind == HistoryEventKind::GaveUp || event.kind == HistoryEventKind::Skipped;
+}
+
 /// Describes one Alertmanager and the log available for it.
 struct HistoryMember {
     /// The Alertmanager's gossip name, which determines its position in the cluster. Empty if unknown.

@@ -38,19 +38,9 @@ void ClusterTimeline::addEvent(const HistoryEvent& event, bool hasDebugLog)
     if (event.kind == HistoryEventKind::MembersCounted)
         next.loggedMemberCount = event.number;
     if (event.kind == HistoryEventKind::Started && event.source.line > 0) {
-        next = {.since = event.at,
-            .ownName = {},
-            .isComplete = hasDebugLog,
-            .peerNames = {},
-            .loggedMemberCount = 0,
-            .position = {}};
+        next = {.since = event.at, .isComplete = hasDebugLog};
     } else if (event.kind == HistoryEventKind::Started) { // in a trace, the peer name is the node name
-        next = {.since = event.at,
-            .ownName = event.member,
-            .isComplete = true,
-            .peerNames = {event.member},
-            .loggedMemberCount = 0,
-            .position = {}};
+        next = {.since = event.at, .ownName = event.member, .isComplete = true, .peerNames = {event.member}};
     } else if (event.kind == HistoryEventKind::PeerJoined) {
         if (next.ownName.empty() && next.peerNames.empty() && next.isComplete)
             next.ownName = event.peer; // a member that starts joins itself first
@@ -67,8 +57,7 @@ const ClusterTimeline::Membership* ClusterTimeline::membershipAt(const std::stri
     if (found == m_memberships.end())
         return nullptr;
     const auto& states = found->second;
-    const auto after = std::upper_bound(
-        states.begin(), states.end(), at, [](Time t, const Membership& state) { return t < state.since; });
+    const auto after = std::ranges::upper_bound(states, at, {}, &Membership::since);
     return after == states.begin() ? nullptr : &*std::prev(after);
 }
 
@@ -215,12 +204,11 @@ std::optional<Time> ClusterTimeline::lostSince(const std::string& member, const 
 std::ptrdiff_t ClusterTimeline::countUnresponsive(const std::string& member, Time from, Time until) const
 {
     const auto* peerState = membershipAt(member, from);
-    return std::count_if(
-        m_unresponsivePeriods.begin(), m_unresponsivePeriods.end(), [&](const UnresponsivePeriod& period) {
-            const bool isAboutMember = period.name == member ||
-                (peerState != nullptr && !peerState->ownName.empty() && period.name == peerState->ownName);
-            return isAboutMember && period.until >= from && period.from <= until;
-        });
+    return std::ranges::count_if(m_unresponsivePeriods, [&](const UnresponsivePeriod& period) {
+        const bool isAboutMember = period.name == member ||
+            (peerState != nullptr && !peerState->ownName.empty() && period.name == peerState->ownName);
+        return isAboutMember && period.until >= from && period.from <= until;
+    });
 }
 
 bool ClusterTimeline::mayBeUnidentifiedSuspect(const std::string& member, Time from, Time until) const

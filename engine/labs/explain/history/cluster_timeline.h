@@ -70,15 +70,15 @@ private:
     /// The cluster membership as one Alertmanager sees it, from the time `since` on.
     struct Membership {
         Time since = zeroTime;
-        std::string ownName; ///< This Alertmanager's own peer name. Empty if its log does not show the name.
+        std::string ownName = {}; ///< This Alertmanager's own peer name. Empty if its log does not show the name.
         /// True if all changes to the gossip cluster's membership since this Alertmanager started are known. In that
         /// case an empty `ownName` means that clustering is off.
         bool isComplete = false;
-        std::set<std::string> peerNames;
+        std::set<std::string> peerNames = {};
         /// The cluster size that the Alertmanager logged at startup, or 0 if unknown. It is available even without
         /// debug logging.
         int loggedMemberCount = 0;
-        std::optional<int> position;
+        std::optional<int> position = {};
     };
     struct UnresponsivePeriod {
         /// The Alertmanager that did not respond, identified by either its gossip peer name or its server name.

@@ -159,8 +159,7 @@ std::vector<SentNotification> collectNotifications(const GroupHistory& history)
     out.reserve(notifications.size());
     for (auto& [at, notification] : notifications)
         out.push_back(std::move(notification));
-    std::stable_sort(out.begin(), out.end(),
-        [](const SentNotification& a, const SentNotification& b) { return a.deliveryTime() < b.deliveryTime(); });
+    std::ranges::stable_sort(out, {}, &SentNotification::deliveryTime);
     return out;
 }
 
@@ -207,8 +206,7 @@ std::vector<std::string> differingLabels(const tracking::ParsedGroupKey& first, 
 
 bool isReplicaLabel(const std::string& label)
 {
-    return label.find("replica") != std::string::npos || label.find("prometheus") != std::string::npos ||
-        label == "monitor";
+    return label.contains("replica") || label.contains("prometheus") || label == "monitor";
 }
 
 } // namespace halab::explain

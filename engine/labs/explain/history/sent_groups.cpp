@@ -53,11 +53,11 @@ public:
         const auto isCandidate = [&](const HistoryEvent* flush) {
             return groups.empty() || groups.contains(flush->target.group);
         };
-        const auto pending = std::find_if(
-            begin, end, [&](const HistoryEvent* flush) { return isCandidate(flush) && !completed.contains(flush); });
-        if (pending != end)
-            return preferChanged(pending, end,
-                [&](const HistoryEvent* flush) { return isCandidate(flush) && !completed.contains(flush); });
+        const auto isPending = [&](const HistoryEvent* flush) {
+            return isCandidate(flush) && !completed.contains(flush);
+        };
+        if (const auto pending = std::find_if(begin, end, isPending); pending != end)
+            return preferChanged(pending, end, isPending);
         if (const auto found = std::find_if(begin, end, isCandidate); found != end)
             return *found;
         const HistoryEvent* out = nullptr;

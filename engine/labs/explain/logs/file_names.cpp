@@ -71,8 +71,7 @@ bool isNamedLikeALog(std::string_view path)
     const bool isDownload = name.find("-logs-") != std::string_view::npos &&
         (name.ends_with(".txt") || name.ends_with(".json") || name.ends_with(".csv"));
     return name == "nflog" || name == "silences" || isDownload ||
-        std::any_of(extensions.begin(), extensions.end(),
-            [&](std::string_view extension) { return name.ends_with(extension); });
+        std::ranges::any_of(extensions, [&](std::string_view extension) { return name.ends_with(extension); });
 }
 
 bool isGenericName(std::string_view name)

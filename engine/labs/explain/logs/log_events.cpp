@@ -50,12 +50,6 @@ std::string reasonFromCauseText(const std::string& cause)
     return {};
 }
 
-bool isFlushOutcome(const HistoryEvent& historyEvent)
-{
-    return historyEvent.kind == HistoryEventKind::Sent || historyEvent.kind == HistoryEventKind::AttemptFailed ||
-        historyEvent.kind == HistoryEventKind::GaveUp || historyEvent.kind == HistoryEventKind::Skipped;
-}
-
 } // namespace
 
 std::string integrationKind(const std::string& integration) { return integration.substr(0, integration.find('[')); }
@@ -72,7 +66,7 @@ Fields inferredArrivalFields(const std::string& sender, const Fields& attempt)
 
 std::vector<Event> LogEventConverter::convert(const HistoryEvent& historyEvent, const model::Labels& labels)
 {
-    if (isFlushOutcome(historyEvent) && historyEvent.target.group.empty()) {
+    if (endsFlush(historyEvent) && historyEvent.target.group.empty()) {
         const auto isPendingFlush = [&](const auto& entry) { // a flush may lack its group too
             return entry.first.first == historyEvent.member && !entry.first.second.empty() && entry.second.isPending;
         };

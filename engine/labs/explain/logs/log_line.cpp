@@ -103,8 +103,7 @@ bool LogLine::readTime()
 
 std::string LogLine::text(std::string_view key) const
 {
-    const auto found = std::find_if(
-        m_logfmtFields.begin(), m_logfmtFields.end(), [&](const auto& field) { return field.first == key; });
+    const auto found = std::ranges::find(m_logfmtFields, key, &LogfmtFields::value_type::first);
     if (found != m_logfmtFields.end())
         return found->second;
     const auto& value = m_json[key];
@@ -133,8 +132,7 @@ bool LogLine::isFromAlertmanager() const
 {
     static constexpr std::array<std::string_view, 6> components{
         "dispatcher", "nflog", "silences", "cluster", "inhibitor", "configuration"};
-    return std::find(components.begin(), components.end(), text("component")) != components.end() ||
-        text("msg").starts_with("Starting Alertmanager");
+    return std::ranges::contains(components, text("component")) || text("msg").starts_with("Starting Alertmanager");
 }
 
 bool LogLine::isFromPrometheus() const
@@ -142,8 +140,8 @@ bool LogLine::isFromPrometheus() const
     static constexpr std::array<std::string_view, 6> components{
         "notifier", "rule manager", "scrape manager", "tsdb", "discovery manager scrape", "discovery manager notify"};
     const auto message = text("msg");
-    return std::ranges::find(components, text("component")) != components.end() ||
-        message.starts_with("Starting Prometheus") || message == "Server is ready to receive web requests.";
+    return std::ranges::contains(components, text("component")) || message.starts_with("Starting Prometheus") ||
+        message == "Server is ready to receive web requests.";
 }
 
 } // namespace halab::explain

@@ -42,8 +42,8 @@ public:
 
     std::string nameFor(const LogOrigin& origin) const
     {
-        const auto unique = std::find_if(
-            origin.begin(), origin.end(), [&](const std::string& part) { return m_partCounts.at(part) == 1; });
+        const auto unique =
+            std::ranges::find_if(origin, [&](const std::string& part) { return m_partCounts.at(part) == 1; });
         return unique == origin.end() ? joined(origin, "/") : *unique;
     }
 
@@ -100,8 +100,7 @@ std::string uniqueMemberName(const std::string& name, const std::vector<ProcessL
     if (processes.size() == 1)
         return name;
     const auto& folder = processes[index].folder;
-    const bool isFolderUnique = !folder.empty() &&
-        std::ranges::count(processes, folder, [](const ProcessLog& process) { return process.folder; }) == 1;
+    const bool isFolderUnique = !folder.empty() && std::ranges::count(processes, folder, &ProcessLog::folder) == 1;
     return isFolderUnique ? folder + "/" + name : name + " (" + std::to_string(index + 1) + ")";
 }
 

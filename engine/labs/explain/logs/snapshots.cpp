@@ -15,10 +15,7 @@ namespace {
 
 std::vector<double> hashesAsDoubles(const google::protobuf::RepeatedField<std::uint64_t>& values)
 {
-    std::vector<double> out;
-    for (const auto value : values)
-        out.push_back(static_cast<double>(value));
-    return out;
+    return {values.begin(), values.end()};
 }
 
 /// Adds the silence, or replaces an older version with the same id.
