@@ -63,9 +63,10 @@ Status parseCommandLine(
     return status;
 }
 
-std::optional<int> parseOrPrintUsage(std::string_view command, Flags& flags, const std::vector<std::string>& arguments)
+std::optional<int> parseOrPrintUsage(std::string_view command, Flags& flags, const std::vector<std::string>& arguments,
+    const std::map<std::string, std::string>& aliases)
 {
-    if (const auto status = parseCommandLine(flags, arguments); !status)
+    if (const auto status = parseCommandLine(flags, arguments, aliases); !status)
         return reportCommandError(command, status.error().toString() + ", try --help");
     if (!flags.helpWanted())
         return std::nullopt;

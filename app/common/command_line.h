@@ -18,7 +18,8 @@ Status parseCommandLine(
     Flags& flags, std::vector<std::string> arguments, const std::map<std::string, std::string>& aliases = {});
 
 /// Like parseCommandLine(), but prints the error or the requested help. Returns the exit code if `command` ends there.
-std::optional<int> parseOrPrintUsage(std::string_view command, Flags& flags, const std::vector<std::string>& arguments);
+std::optional<int> parseOrPrintUsage(std::string_view command, Flags& flags, const std::vector<std::string>& arguments,
+    const std::map<std::string, std::string>& aliases = {});
 
 /// Prints `message` as an error of `command`, such as "halab run", and returns `exitCode`.
 int reportCommandError(std::string_view command, std::string_view message, int exitCode = 2);

@@ -235,12 +235,8 @@ int checkDeployment(const Arguments& arguments)
                     std::string(rule.description.substr(0, rule.description.find_first_of(".:,")))});
         return out;
     });
-    if (const auto status = parseCommandLine(flags, splitExplainFlag(arguments)); !status)
-        return reportCheckError(status.error().toString() + ", try --help");
-    if (flags.helpWanted()) {
-        terminal::page(flags.help());
-        return 0;
-    }
+    if (const auto code = parseOrPrintUsage("halab check", flags, splitExplainFlag(arguments)))
+        return *code;
     using lint::Severity;
     const Severity severity = failOn == "hint" ? Severity::Hint
         : failOn == "warning"                  ? Severity::Warning

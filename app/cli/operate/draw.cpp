@@ -29,11 +29,7 @@ constexpr char drawDescription[] =
     "that its files name. No display is needed. Exit code: 0 success, 1 the image lacks a file that cannot be "
     "parsed, 2 the image could not be written.";
 
-int reportDrawError(const std::string& message)
-{
-    terminal::error("halab draw", message);
-    return exitUnknown;
-}
+int reportDrawError(const std::string& message) { return reportCommandError("halab draw", message, exitUnknown); }
 
 struct DrawnLab {
     lab::Exercise exercise;
@@ -79,12 +75,8 @@ int drawDiagram(const Arguments& arguments, const PngRenderer& renderPng)
     flags.arguments("PATH", paths,
         "The name of a lab, its folder or its lab.yaml. Or files and folders that describe your own cluster.");
     addLabCompletions(flags, paths, arguments);
-    if (const auto status = parseCommandLine(flags, arguments, {{"--to", "--output"}}); !status)
-        return reportDrawError(status.error().toString() + ", try --help");
-    if (flags.helpWanted()) {
-        terminal::page(flags.help());
-        return exitPass;
-    }
+    if (const auto code = parseOrPrintUsage("halab draw", flags, arguments, {{"--to", "--output"}}))
+        return *code;
     const auto endsWith = [&](const char* suffix) {
         return QString::fromStdString(outputPath).endsWith(QLatin1String(suffix), Qt::CaseInsensitive);
     };

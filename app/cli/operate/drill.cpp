@@ -60,11 +60,7 @@ struct DrillArguments {
     bool isVerbose = false;
 };
 
-int reportDrillError(const std::string& message)
-{
-    terminal::error("halab drill", message);
-    return exitUnknown;
-}
+int reportDrillError(const std::string& message) { return reportCommandError("halab drill", message, exitUnknown); }
 
 Status parseShardFlag(std::string_view text, drill::DrillOptions& options)
 {
@@ -369,12 +365,8 @@ int drillDeployment(const Arguments& arguments)
         "Folders and files, - for rendered files on standard input, a lab, or the addresses of running servers. "
         "Without a path: the current folder.");
     addLabCompletions(flags, request.inputs, arguments);
-    if (const auto status = parseCommandLine(flags, arguments); !status)
-        return reportDrillError(status.error().toString() + ", try --help");
-    if (flags.helpWanted()) {
-        terminal::page(flags.help());
-        return exitPass;
-    }
+    if (const auto code = parseOrPrintUsage("halab drill", flags, arguments))
+        return *code;
     if (const auto status = parseShardFlag(shard, options); !status)
         return reportDrillError(status.error().toString());
     if (options.allowedDelay < 1s || options.allowedDelay > 5min)

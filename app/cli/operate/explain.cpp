@@ -70,32 +70,18 @@ int explainMessages(const Arguments& arguments)
     registerTimeFlag(flags, "since", range.since,
         "Read only the lines from this time on, such as 2026-03-02T14:30 (UTC) or 2026-03-02T15:30:00+01:00.");
     registerTimeFlag(flags, "until", range.until, "Read only the lines up to this time.");
-    if (const auto status = parseCommandLine(flags, arguments); !status) {
-        terminal::error("halab explain", status.error().toString() + ", try --help");
-        return 2;
-    }
-    if (flags.helpWanted()) {
-        terminal::page(flags.help());
-        return 0;
-    }
-    if (paths.empty()) {
-        terminal::error("halab explain", "name the logs of your Alertmanagers, or folders that contain them");
-        return 2;
-    }
-    if (range.until < range.since) {
-        terminal::error("halab explain", "--until must not be before --since");
-        return 2;
-    }
-    if (std::ranges::any_of(paths, [](const std::string& path) { return path.ends_with(".halab"); })) {
-        terminal::error("halab explain", "a recording is no log" + suggestCommandFor(paths, "halab explain"));
-        return 2;
-    }
+    if (const auto code = parseOrPrintUsage("halab explain", flags, arguments))
+        return *code;
+    if (paths.empty())
+        return reportCommandError("halab explain", "name the logs of your Alertmanagers, or folders that contain them");
+    if (range.until < range.since)
+        return reportCommandError("halab explain", "--until must not be before --since");
+    if (std::ranges::any_of(paths, [](const std::string& path) { return path.ends_with(".halab"); }))
+        return reportCommandError("halab explain", "a recording is no log" + suggestCommandFor(paths, "halab explain"));
     const auto machine = makeMachineHost();
     const auto logs = explain::readPackedLogs(machine->host().disk(), paths, {.storedLineBytesMax = 0}, range);
-    if (!logs) {
-        terminal::error("halab explain", logs.error().toString() + describeWayOn(paths, logs.error()));
-        return 2;
-    }
+    if (!logs)
+        return reportCommandError("halab explain", logs.error().toString() + describeWayOn(paths, logs.error()));
     explain::MultipartJsonWriter jsonWriter;
     explain::explainInParts(*logs, [&](const explain::DiagnosisReport& report, const explain::LogPart& part) {
         if (format == "json")

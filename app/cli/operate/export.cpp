@@ -37,8 +37,7 @@ constexpr char exportDescription[] =
 
 int reportExportUsageError(const std::string& message)
 {
-    terminal::error("halab export", message + ", try --help");
-    return 2;
+    return reportCommandError("halab export", message + ", try --help");
 }
 
 void printExportTargets()
@@ -134,13 +133,9 @@ int exportLab(const Arguments& arguments)
             offers.push_back({std::string(candidate.name), std::string(candidate.description)});
         return offers;
     });
-    if (const auto status = parseCommandLine(flags, arguments, {{"--to", "--output"}, {"--timings", "--timing"}});
-        !status)
-        return reportExportUsageError(status.error().toString());
-    if (flags.helpWanted()) {
-        terminal::page(flags.help());
-        return 0;
-    }
+    if (const auto code =
+            parseOrPrintUsage("halab export", flags, arguments, {{"--to", "--output"}, {"--timings", "--timing"}}))
+        return *code;
     if (wantsList) {
         printExportTargets();
         return 0;
@@ -156,10 +151,7 @@ int exportLab(const Arguments& arguments)
     if (const auto options = request.options(); !options)
         return reportExportUsageError(options.error().message);
 
-    const auto reportError = [](const Error& error) {
-        terminal::error("halab export", error.toString());
-        return 1;
-    };
+    const auto reportError = [](const Error& error) { return reportCommandError("halab export", error.toString(), 1); };
     fileOptions.command =
         "halab export --target=" + (target.empty() ? "compose" : target) + " --output=" + quotedForShell(folder);
     const std::string inputPath = findLab(names.front()).value_or(names.front());

@@ -32,8 +32,7 @@ constexpr char pairDescription[] =
 
 int reportPairError(const std::string& message, int exitCode)
 {
-    terminal::error("halab pair", message);
-    return exitCode;
+    return reportCommandError("halab pair", message, exitCode);
 }
 
 int runPair(const deploy::DeploymentInput& input, const pairing::PairOptions& options, bool applies, bool undoes)
@@ -84,12 +83,8 @@ int pairDeployment(const Arguments& arguments)
     flags.choice("only", only, {"alertmanager"}, "Doubles only this server.");
     fileOptions.registerDeploymentFlag(flags);
     flags.arguments("FOLDER", paths, "The folder with your deployment.");
-    if (const auto status = parseCommandLine(flags, arguments); !status)
-        return reportPairError(status.error().toString() + ", try --help", 2);
-    if (flags.helpWanted()) {
-        terminal::page(flags.help());
-        return 0;
-    }
+    if (const auto code = parseOrPrintUsage("halab pair", flags, arguments))
+        return *code;
     if (paths.size() != 1)
         return reportPairError("name one FOLDER, try --help", 2);
     if (!only.empty())

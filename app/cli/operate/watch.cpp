@@ -44,11 +44,7 @@ struct WatchArguments {
     Duration interval = std::chrono::seconds{5};
 };
 
-int reportWatchError(const std::string& message)
-{
-    terminal::error("halab watch", message);
-    return 2;
-}
+int reportWatchError(const std::string& message) { return reportCommandError("halab watch", message); }
 
 /// Parses the value of --log: "NAME=PATH" or just a path.
 observe::WatchedLogFile parseLogArgument(const std::string& argument)
@@ -269,12 +265,8 @@ int watchCluster(const Arguments& arguments)
         "File with users, tokens, certificates and proxies for the requests, as promtool and amtool take it.");
     flags.arguments("ADDRESS", parsed.addresses,
         "Addresses of running servers, such as http://prometheus-1:9090 or http://alertmanager-1:9093.");
-    if (const auto status = parseCommandLine(flags, normalized); !status)
-        return reportWatchError(status.error().toString() + ", try --help");
-    if (flags.helpWanted()) {
-        terminal::page(flags.help());
-        return 0;
-    }
+    if (const auto code = parseOrPrintUsage("halab watch", flags, normalized))
+        return *code;
     if (parsed.addresses.empty())
         return reportWatchError("name the address of a running server, such as http://alertmanager-1:9093");
     if (parsed.interval < std::chrono::seconds{1})
