@@ -137,7 +137,7 @@ public:
             return "no snapshot";
         QByteArray& text = m_story;
         text = "at step '" + step().toUtf8() + "'";
-        text += " waiting for: " + QByteArray::fromStdString(shown->guide.waitingFor) + " " + QByteArray::fromStdString(shown->error);
+        text += " waiting for: " + QByteArray::fromStdString(shown->guide.waitingFor);
         for (const auto& one : shown->guide.steps)
             for (const auto& check : one.checks)
                 text += "\n  " + QByteArray::fromStdString(one.id + "/" + check.id + ": " + std::string(verdictName(check.verdict)) + " " + check.text);

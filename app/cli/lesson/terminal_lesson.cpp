@@ -259,8 +259,6 @@ void TerminalLesson::update()
     const auto snapshot = m_controller.snapshot();
 
     m_screen.update(snapshot);
-    if (!snapshot.error.empty())
-        m_status = fail(ErrorKind::Internal, snapshot.error);
     // The lab has waited until the student can read this step, or it is to solve one.
     const bool isStepShown = snapshot.pause.endsWhenShowing(m_screen.navigation().shownStep());
     if (isPaused() && (isStepShown || (m_controller.mode() == lab::LabMode::Solving && snapshot.pause.beforeStep < 0)))

@@ -13,6 +13,7 @@
 #include "gui/kit/widgets/text/display_text.h"
 #include "gui/kit/widgets/text/elided_label.h"
 #include "gui/kit/widgets/widget_factories.h"
+#include "gui/learn/guide/finish_card.h"
 #include "gui/learn/guide/guide_panel.h"
 #include "gui/operate/cluster/cluster_panel.h"
 #include "gui/operate/cluster/cluster_start.h"
@@ -186,7 +187,7 @@ void LabPage::connectGuide()
         if (!inspector()->node().isEmpty())
             bottomPane()->showPage(QStringLiteral("node"));
     });
-    connect(m_guide, &GuidePanel::forkRequested, m_variations, &Variations::playFork);
+    connect(m_guide->finishCard(), &FinishCard::forkRequested, m_variations, &Variations::playFork);
     connect(m_variations, &Variations::outcomeShown, m_announcer, &Announcer::announce);
     connect(m_variations, &Variations::failed, m_message, &MessageBar::showMessage);
     connect(m_guide, &GuidePanel::stepShown, &m_controller, &LabController::onStepShown);
@@ -196,7 +197,7 @@ void LabPage::connectGuide()
     };
     connect(&m_controller, &LabController::pauseChanged, m_guide, updateWaitHint);
     connect(&m_controller, &LabController::snapshotChanged, m_guide, updateWaitHint);
-    connect(m_guide, &GuidePanel::homeRequested, this, &LabPage::backRequested);
+    connect(m_guide->finishCard(), &FinishCard::homeRequested, this, &LabPage::backRequested);
     connect(m_guide, &GuidePanel::topologyFocusRequested, m_run, &RunPanes::focusCanvas);
     connect(m_guide, &GuidePanel::hintRequested, &m_controller, &LabController::showHint);
     connect(m_guide, &GuidePanel::undoRequested, &m_controller, &LabController::undoMove);
@@ -207,7 +208,7 @@ void LabPage::connectGuide()
     });
     connect(m_guide, &GuidePanel::solveRequested, &m_controller, &LabController::solveStep);
     connect(m_guide, &GuidePanel::playRequested, &m_controller, &LabController::play);
-    connect(m_guide, &GuidePanel::resetRequested, this, &LabPage::confirmRestart);
+    connect(m_guide->finishCard(), &FinishCard::resetRequested, this, &LabPage::confirmRestart);
     connect(m_guide, &GuidePanel::answered, &m_controller, &LabController::answerQuestion);
     connect(m_guide, &GuidePanel::chartRequested, this, &LabPage::showChart);
     connect(m_guide, &GuidePanel::configLocationRequested, this, &LabPage::showLine);
@@ -458,8 +459,6 @@ void LabPage::showSnapshot(const lab::SnapshotPtr& snapshot)
         m_incident->showGuide(snapshot->guide, m_lab.id);
     }
     m_status->showSnapshot(*snapshot);
-    if (!snapshot->error.empty() && m_run->showsTopologyOrTable())
-        showFailure(QString::fromStdString(snapshot->error));
 }
 
 /// Creates and saves the lab's card when the guide first shows the result, which counts as an extra step.

@@ -3,6 +3,7 @@
 #include "app/guide/sample_guide.h"
 #include "gui/kit/widgets/wrap_label.h"
 #include "gui/learn/guide/duration_breakdown_bar.h"
+#include "gui/learn/guide/finish_card.h"
 #include "gui/learn/guide/step_bar.h"
 #include "gui/learn/guide/step_card.h"
 #include "support/registry.h"
@@ -71,7 +72,7 @@ private Q_SLOTS:
         window.show(done);
         QVERIFY(!window.find<QPushButton>("finishNext"));
         window.panel.setNextExercise(QStringLiteral("Stopped, crashed, asleep"));
-        QSignalSpy next(&window.panel, &GuidePanel::nextExerciseRequested);
+        QSignalSpy next(window.panel.finishCard(), &FinishCard::nextExerciseRequested);
         QVERIFY(window.find<QPushButton>("finishNext"));
         QCOMPARE(window.find<WrapLabel>("losses")->text(),
             QStringLiteral(
@@ -137,7 +138,7 @@ private Q_SLOTS:
         QCursor::setPos(next->mapToGlobal(next->rect().center()));
         result->hide();
         result->show();
-        QSignalSpy nextSpy(&window.panel, &GuidePanel::nextExerciseRequested);
+        QSignalSpy nextSpy(window.panel.finishCard(), &FinishCard::nextExerciseRequested);
         QTest::mouseClick(next, Qt::LeftButton);
         QCOMPARE(nextSpy.size(), 0);
         const auto clickIsAccepted = [&] {

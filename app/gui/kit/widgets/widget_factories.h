@@ -8,6 +8,8 @@
 
 #include <QAbstractSpinBox>
 #include <QFrame>
+#include <QPushButton>
+#include <QScrollArea>
 #include <QToolButton>
 #include <QVBoxLayout>
 
@@ -20,6 +22,40 @@ inline QFrame* makeHairline(QWidget* parent)
     line->setObjectName(QStringLiteral("hairline"));
     line->setFixedHeight(1);
     return line;
+}
+
+/// Creates a rounded card. `look` selects its colours in the style sheet, such as "soft" or "warning".
+inline QFrame* makeCardBox(QWidget* parent, const char* look = "true")
+{
+    auto* card = new QFrame(parent);
+    card->setProperty("card", look);
+    return card;
+}
+
+/// A bar across a page, and the layout for its widgets.
+struct PageBar {
+    QFrame* frame;
+    QHBoxLayout* row;
+};
+
+/// Creates an empty bar. `name` selects its look in the style sheet: "topBar" or "statusBar".
+inline PageBar makePageBar(QWidget* parent, const char* name, const QMargins& margins)
+{
+    auto* frame = new QFrame(parent);
+    frame->setObjectName(QString::fromLatin1(name));
+    auto* row = new QHBoxLayout(frame);
+    row->setContentsMargins(margins);
+    return {.frame = frame, .row = row};
+}
+
+/// Creates a scroll area whose content takes its width. It takes no focus, because focusing its controls scrolls it.
+inline QScrollArea* makeVerticalScrollArea(QWidget* parent)
+{
+    auto* area = new QScrollArea(parent);
+    area->setWidgetResizable(true);
+    area->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
+    area->setFocusPolicy(Qt::NoFocus);
+    return area;
 }
 
 /// Gives `parent` a vertical layout without margins or spacing.
@@ -41,12 +77,28 @@ inline WrapLabel* makePlainLabel(const QString& text, const char* role, QWidget*
     return label;
 }
 
+/// Creates a label that does not wrap. `role` selects its look in the style sheet.
+inline QLabel* makeLineLabel(const QString& text, const char* role, QWidget* parent)
+{
+    auto* label = new QLabel(text, parent);
+    label->setProperty("role", role);
+    return label;
+}
+
 /// Creates a wrapping label for plain text that the user can select with the mouse.
 inline WrapLabel* makeSelectableLabel(const QString& text, QWidget* parent)
 {
     auto* label = makePlainLabel(text, "", parent);
     label->setTextInteractionFlags(Qt::TextSelectableByMouse);
     return label;
+}
+
+/// Creates a push button without a mnemonic: an & in `text` is shown.
+inline QPushButton* makePushButton(QWidget* parent, const char* name, const QString& text)
+{
+    auto* button = new QPushButton(sanitizeLabel(text), parent);
+    button->setObjectName(QString::fromLatin1(name));
+    return button;
 }
 
 inline QToolButton* makeLabelledButton(QWidget* parent, const char* name, const QString& text, const QString& toolTip)

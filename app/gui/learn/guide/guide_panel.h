@@ -46,6 +46,7 @@ public:
     void setTrackEnding(const QString& text);
     /// Returns the progress bar with one segment per step. The caller places it in a layout.
     StepBar* stepBar() const { return m_stepBar; }
+    FinishCard* finishCard() const { return m_finishCard; }
     IncidentFooter* incidentFooter() const { return m_incidentFooter; }
     StepCard* currentCard() const;
     /// Focuses the first control of the current step. Returns false if there is none.
@@ -71,15 +72,6 @@ Q_SIGNALS:
     void solveRequested();
     void giveUpRequested(); ///< The student wants to end an incident unsolved.
     void playRequested();
-    void resetRequested();
-    void homeRequested();
-    void nextExerciseRequested();
-    void partRequested(halab::lab::LabPart part);
-    void cardsRequested();
-    void reportRequested();
-    void saveRecordingRequested();
-    void exportRequested();
-    void forkRequested(int index); ///< a "what if" variant was chosen; `index` is into GuideView::forks
     void sliderMoved(int step, int value);
     /// Emitted when the guide displays `step`. The index is zero-based, and the result page counts as an extra step.
     void stepShown(int step);

@@ -33,11 +33,8 @@ QWidget* GuidePanel::makeFooter()
 
 QWidget* GuidePanel::makeStepsArea()
 {
-    m_scroll = new QScrollArea(this);
-    m_scroll->setWidgetResizable(true);
+    m_scroll = makeVerticalScrollArea(this);
     m_scroll->setFrameShape(QFrame::NoFrame);
-    m_scroll->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
-    m_scroll->setFocusPolicy(Qt::NoFocus); // focusing its controls scrolls it
     m_scroll->setAccessibleName(tr("Steps"));
     m_content = new QWidget;
     m_column = new QVBoxLayout(m_content);
@@ -48,15 +45,6 @@ QWidget* GuidePanel::makeStepsArea()
     m_finishCard = new FinishCard(m_content);
     connect(m_notices, &GuideNotices::repairRequested, this, &GuidePanel::repairRequested);
     connect(m_notices, &GuideNotices::obstacleAppeared, this, [this] { keepInView(m_notices); });
-    connect(m_finishCard, &FinishCard::homeRequested, this, &GuidePanel::homeRequested);
-    connect(m_finishCard, &FinishCard::resetRequested, this, &GuidePanel::resetRequested);
-    connect(m_finishCard, &FinishCard::nextExerciseRequested, this, &GuidePanel::nextExerciseRequested);
-    connect(m_finishCard, &FinishCard::partRequested, this, &GuidePanel::partRequested);
-    connect(m_finishCard, &FinishCard::cardsRequested, this, &GuidePanel::cardsRequested);
-    connect(m_finishCard, &FinishCard::reportRequested, this, &GuidePanel::reportRequested);
-    connect(m_finishCard, &FinishCard::exportRequested, this, &GuidePanel::exportRequested);
-    connect(m_finishCard, &FinishCard::saveRecordingRequested, this, &GuidePanel::saveRecordingRequested);
-    connect(m_finishCard, &FinishCard::forkRequested, this, &GuidePanel::forkRequested);
     connect(m_finishCard, &FinishCard::showEventRequested, this, &GuidePanel::showEventRequested);
     for (QWidget* widget : std::initializer_list<QWidget*>{m_finalCountdown, m_finishCard, m_notices})
         m_column->addWidget(widget);

@@ -11,6 +11,7 @@
 #include "gui/kit/widgets/text/display_text.h"
 #include "gui/kit/widgets/text/elided_label.h"
 #include "gui/learn/course/lab_info.h"
+#include "gui/learn/guide/finish_card.h"
 #include "gui/learn/guide/guide_panel.h"
 #include "gui/operate/cluster/cluster_panel.h"
 #include "gui/operate/export/export_page.h"
@@ -33,7 +34,7 @@ LabExport::LabExport(LabController& controller, WindowPages& pages)
     , m_pages(pages)
 {
     connect(pages.lab(), &LabPage::exportRequested, this, &LabExport::show);
-    connect(pages.lab()->guide(), &GuidePanel::exportRequested, this, &LabExport::show);
+    connect(pages.lab()->guide()->finishCard(), &FinishCard::exportRequested, this, &LabExport::show);
 }
 
 namespace {

@@ -14,6 +14,7 @@
 #include "gui/kit/widgets/text/display_text.h"
 #include "gui/learn/course/lab_list.h"
 #include "gui/learn/course/recommendation.h"
+#include "gui/learn/guide/finish_card.h"
 #include "gui/learn/guide/guide_panel.h"
 #include "gui/learn/report/card_collection.h"
 #include "gui/operate/cluster/cluster_page.h"
@@ -56,11 +57,11 @@ LabOpener::LabOpener(LabController& controller, WindowPages& pages, LabList& lis
     connect(pages.home(), &HomePage::incidentBoardRequested, this, &LabOpener::showIncidentBoard);
     connect(pages.home(), &HomePage::buildClusterRequested, this, &LabOpener::showClusterPage);
     connect(pages.lab(), &LabPage::backRequested, this, &LabOpener::goHome);
-    connect(pages.lab()->guide(), &GuidePanel::nextExerciseRequested, this, &LabOpener::openNext);
+    connect(pages.lab()->guide()->finishCard(), &FinishCard::nextExerciseRequested, this, &LabOpener::openNext);
     connect(pages.home(), &HomePage::reviewRequested, this, &LabOpener::openReview);
     connect(pages.home(), &HomePage::cardsRequested, this, &LabOpener::showCards);
-    connect(pages.lab()->guide(), &GuidePanel::cardsRequested, this, &LabOpener::showCards);
-    connect(pages.lab()->guide(), &GuidePanel::partRequested, this, [this](lab::LabPart part) {
+    connect(pages.lab()->guide()->finishCard(), &FinishCard::cardsRequested, this, &LabOpener::showCards);
+    connect(pages.lab()->guide()->finishCard(), &FinishCard::partRequested, this, [this](lab::LabPart part) {
         const auto& options = m_controller.options();
         const OpenOptions overrides{.timing = QString::fromStdString(options.timing), .part = part};
         if (m_list.find(m_openLabId))

@@ -3,6 +3,7 @@
 #include "gui/kit/platform/files.h"
 #include "gui/kit/widgets/message.h"
 #include "gui/kit/widgets/text/display_text.h"
+#include "gui/learn/guide/finish_card.h"
 #include "gui/learn/guide/guide_panel.h"
 #include "gui/session/lab_controller.h"
 #include "gui/shell/lab_page.h"
@@ -70,8 +71,8 @@ RunFiles::RunFiles(LabController& controller, WindowPages& pages, LabOpener& lab
     , m_pages(pages)
     , m_labs(labs)
 {
-    connect(pages.lab()->guide(), &GuidePanel::saveRecordingRequested, this, &RunFiles::save);
-    connect(pages.lab()->guide(), &GuidePanel::reportRequested, this, &RunFiles::report);
+    connect(pages.lab()->guide()->finishCard(), &FinishCard::saveRecordingRequested, this, &RunFiles::save);
+    connect(pages.lab()->guide()->finishCard(), &FinishCard::reportRequested, this, &RunFiles::report);
 }
 
 bool RunFiles::isShown() const { return m_page && m_pages.currentWidget() == m_page; }

@@ -57,8 +57,6 @@ QStringList AnnouncementBuilder::announcementsFor(const lab::Snapshot& snapshot)
 {
     const auto& guide = snapshot.guide;
     QStringList out;
-    if (updateAnnouncedText(m_lastError, snapshot.error))
-        out << sanitizeLine(snapshot.error);
     if (updateAnnouncedText(m_lastWaitingFor, guide.waitingFor))
         out << AnnouncementText::tr("Waiting until: %1").arg(sanitizeLine(guide.waitingFor));
     // The final check results of a completed step arrive in the same snapshot that starts the next step.

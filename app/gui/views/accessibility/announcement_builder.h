@@ -43,7 +43,7 @@ private:
 
     AnnouncementVerbosity m_verbosity;
     std::string m_lastStepId;
-    std::string m_lastWaitingFor, m_lastError;
+    std::string m_lastWaitingFor;
     std::uint64_t m_lastNarrationNumber = 0;
     std::map<std::string, std::string> m_lastCheckTexts; ///< The last announced text of each check and question, by ID.
     bool m_isFinished = false;
