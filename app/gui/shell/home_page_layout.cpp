@@ -33,18 +33,14 @@ HomePage::HomePage(QWidget* parent)
     auto* column = makeTightColumn(this);
     column->addWidget(makeTopBar());
 
-    m_scroll = new QScrollArea(this);
-    m_scroll->setWidgetResizable(true);
+    m_scroll = makeVerticalScrollArea(this);
     m_scroll->setFrameShape(QFrame::NoFrame);
-    m_scroll->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
-    m_scroll->setFocusPolicy(Qt::NoFocus);
     m_scroll->setAccessibleName(tr("Exercises"));
     auto* content = new QWidget;
     auto* body = new QVBoxLayout(content);
     body->setContentsMargins(32, 24, 32, 24);
     body->setSpacing(16);
-    auto* warning = new QFrame(content);
-    warning->setProperty("card", "warning");
+    auto* warning = makeCardBox(content, "warning");
     m_courseErrorLabel = makeSelectableLabel({}, warning);
     m_courseErrorLabel->setObjectName(QStringLiteral("courseMistake"));
     auto* warningLayout = new QVBoxLayout(warning);
@@ -141,14 +137,10 @@ void HomePage::makeUseCards(QWidget* parent)
 
 QFrame* HomePage::makeTopBar()
 {
-    auto* bar = new QFrame(this);
-    bar->setObjectName(QStringLiteral("topBar"));
-    auto* row = new QHBoxLayout(bar);
-    row->setContentsMargins(16, 10, 16, 10);
+    auto [bar, row] = makePageBar(this, "topBar", {16, 10, 16, 10});
     auto* name = new QLabel(tr("HA Lab"), bar);
     name->setFont(Theme::font(1.2, QFont::Bold));
-    m_tagline = new QLabel(tr("Prometheus and Alertmanager, highly available"), bar);
-    m_tagline->setProperty("role", "muted");
+    m_tagline = makeLineLabel(tr("Prometheus and Alertmanager, highly available"), "muted", bar);
     m_timing = new ComboBox(bar);
     m_timing->setObjectName(QStringLiteral("timing"));
     m_timing->setAccessibleName(tr("Timing of the exercises"));
@@ -223,8 +215,7 @@ QWidget* HomePage::makeEmptyState(QWidget* parent)
     m_emptyStateLabel = makePlainLabel({}, "muted", box);
     m_emptyStateLabel->setObjectName(QStringLiteral("nothing"));
     m_emptyStateLabel->setAlignment(Qt::AlignCenter);
-    auto* showAllButton = new QPushButton(tr("Show all"), box);
-    showAllButton->setObjectName(QStringLiteral("showAll"));
+    auto* showAllButton = makePushButton(box, "showAll", tr("Show all"));
     connect(showAllButton, &QPushButton::clicked, this, &HomePage::clearFilters);
     column->addWidget(m_emptyStateLabel);
     column->addWidget(showAllButton, 0, Qt::AlignHCenter);
@@ -233,16 +224,12 @@ QWidget* HomePage::makeEmptyState(QWidget* parent)
 
 QFrame* HomePage::makeStatusBar()
 {
-    auto* status = new QFrame(this);
-    status->setObjectName(QStringLiteral("statusBar"));
-    auto* row = new QHBoxLayout(status);
-    row->setContentsMargins(16, 5, 16, 5);
+    auto [status, row] = makePageBar(this, "statusBar", {16, 5, 16, 5});
     auto* statusLabel = makePlainLabel(hasCapability(Capability::Sockets)
             ? tr("The nodes run inside this window, on 127.0.0.0/8 only")
             : tr("The nodes run inside this page and reach nothing outside it"),
         "muted", status);
-    auto* version = new QLabel(tr("HA Lab %1").arg(QStringLiteral(HALAB_VERSION)), status);
-    version->setProperty("role", "muted");
+    auto* version = makeLineLabel(tr("HA Lab %1").arg(QStringLiteral(HALAB_VERSION)), "muted", status);
     row->addWidget(statusLabel, 1);
     if (I18n::language() != "en")
         statusLabel->setText(statusLabel->text() + QStringLiteral(" · ") + tr("Translated by a language model"));

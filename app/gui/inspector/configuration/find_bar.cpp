@@ -88,8 +88,7 @@ void FindBar::buildReplaceRow()
     m_replacementField->setAccessibleName(tr("Replace with"));
     m_replacementField->setPlaceholderText(tr("Replace with"));
     m_replacementField->installEventFilter(this);
-    auto* allButton = new QPushButton(tr("Replace all"), m_replaceRow);
-    allButton->setObjectName(QStringLiteral("replaceAll"));
+    auto* allButton = makePushButton(m_replaceRow, "replaceAll", tr("Replace all"));
     allButton->installEventFilter(this); // the editor must not get its Enter
     connect(allButton, &QPushButton::clicked, this, &FindBar::replaceAllMatches);
     auto* row = new QHBoxLayout(m_replaceRow);

@@ -54,8 +54,7 @@ FlagRow::FlagRow(const FlagText& flag, const QStringList& names, QWidget* parent
     connect(m_valueField, &QLineEdit::textChanged, this, &FlagRow::edited);
     connect(m_valueField, &QLineEdit::editingFinished, this, &FlagRow::normalizeFields);
     valueLayout->addWidget(m_valueField, 1);
-    m_note = new QLabel(this);
-    m_note->setProperty("role", "muted");
+    m_note = makeLineLabel({}, "muted", this);
     m_note->hide();
     auto* removeButton =
         makeIconButton(this, "removeFlag", isNew ? tr("Remove this flag") : tr("Remove %1").arg(displayName), {});

@@ -83,8 +83,7 @@ void FigureCard::buildHeader(const QString& title)
     m_toolLayout = new QHBoxLayout(m_toolRow);
     m_toolLayout->setContentsMargins(0, 0, 0, 0);
     m_toolRow->hide();
-    m_csvButton = new QPushButton(tr("CSV"), this);
-    m_csvButton->setObjectName(QStringLiteral("copyCsv"));
+    m_csvButton = makePushButton(this, "copyCsv", tr("CSV"));
     m_csvButton->setAccessibleName(tr("Copy as CSV"));
     m_csvButton->setToolTip(tr("Copies the figures for a spreadsheet"));
     connect(m_csvButton, &QPushButton::clicked, this, &FigureCard::csvCopyRequested);

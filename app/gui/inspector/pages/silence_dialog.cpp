@@ -6,6 +6,7 @@
 #include "base/rfc3339.h"
 #include "gui/kit/theme/theme.h"
 #include "gui/kit/widgets/controls/combo_box.h"
+#include "gui/kit/widgets/form_dialog.h"
 #include "gui/kit/widgets/text/display_text.h"
 #include "gui/kit/widgets/widget_factories.h"
 #include "gui/kit/widgets/wrap_label.h"
@@ -111,10 +112,7 @@ SilenceDialog::SilenceDialog(LabAccess& controller, const QString& node, QWidget
     column->addWidget(m_preview);
     column->addWidget(m_error);
     auto* buttons = new QDialogButtonBox(QDialogButtonBox::Cancel, this);
-    m_create = buttons->addButton(tr("Create"), QDialogButtonBox::AcceptRole);
-    m_create->setObjectName(QStringLiteral("create"));
-    setLook(m_create, "kind", QStringLiteral("primary"));
-    m_create->setDefault(true);
+    m_create = addDefaultButton(buttons, "create", tr("Create"));
     column->addWidget(buttons);
     connect(buttons, &QDialogButtonBox::accepted, this, &SilenceDialog::create);
     connect(buttons, &QDialogButtonBox::rejected, this, &QDialog::reject);

@@ -8,6 +8,7 @@
 #include "gui/kit/theme/node_kind_styles.h"
 #include "gui/kit/theme/theme.h"
 #include "gui/kit/widgets/tab_strip.h"
+#include "gui/kit/widgets/widget_factories.h"
 #include "gui/session/lab_access.h"
 #include "gui/session/read_only.h"
 #include "host/vocabulary.h"
@@ -35,11 +36,8 @@ constexpr int sidebarFromWidthEm = 70;
 /// Wraps `page` in a scroll area, so that a chart or an editor stays usable in a small window.
 QWidget* wrapInScrollArea(QWidget* page, QWidget* parent)
 {
-    auto* area = new QScrollArea(parent);
-    area->setWidgetResizable(true);
+    auto* area = makeVerticalScrollArea(parent);
     area->setFrameShape(QFrame::NoFrame);
-    area->setFocusPolicy(Qt::NoFocus);
-    area->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     area->setWidget(page);
     return area;
 }

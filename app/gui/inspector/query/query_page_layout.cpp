@@ -88,12 +88,10 @@ void QueryPage::makeCommands(QVBoxLayout* column)
     m_historyMenu->setToolTipsVisible(true);
     attachPopupMenu(*m_historyButton, m_historyMenu);
     connect(m_historyMenu, &QMenu::aboutToShow, this, &QueryPage::fillHistoryMenu);
-    m_evaluate = new QPushButton(tr("Evaluate"), this);
-    m_evaluate->setObjectName(QStringLiteral("evaluate"));
+    m_evaluate = makePushButton(this, "evaluate", tr("Evaluate"));
     m_evaluate->setProperty("kind", "primary");
     m_evaluate->setToolTip(tr("Enter evaluates, Shift+Enter starts a new line"));
-    m_cancel = new QPushButton(tr("Cancel"), this);
-    m_cancel->setObjectName(QStringLiteral("cancelQuery"));
+    m_cancel = makePushButton(this, "cancelQuery", tr("Cancel"));
     m_cancel->setToolTip(tr("Stop the evaluation (Esc)"));
     m_cancel->hide();
     auto* row = new QHBoxLayout;
@@ -183,11 +181,8 @@ void QueryPage::makeAnswer(QVBoxLayout* column)
 
 QWidget* QueryPage::makeMessagePage()
 {
-    auto* area = new QScrollArea(m_pages);
-    area->setWidgetResizable(true);
+    auto* area = makeVerticalScrollArea(m_pages);
     area->setFrameShape(QFrame::NoFrame);
-    area->setFocusPolicy(Qt::NoFocus);
-    area->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     area->setMinimumHeight(QFontMetrics(Theme::font()).height() * 8);
     auto* inside = new QWidget(area);
     auto* column = new QVBoxLayout(inside);

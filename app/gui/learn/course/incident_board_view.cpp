@@ -105,17 +105,14 @@ private:
 IncidentBoardView::IncidentBoardView(QWidget* parent)
     : QFrame(parent)
     , m_heading(new QLabel(this))
-    , m_scroll(new QScrollArea(this))
+    , m_scroll(makeVerticalScrollArea(this))
 {
     setObjectName(QStringLiteral("incidentBoard"));
     m_heading->setFont(Theme::font(1.6, QFont::Bold));
     auto* header = new QWidget(this);
     m_headingRow = FlowLayout::createWithMargins(header, boardTileGap, {boardMargin, 14, boardMargin, 0});
     m_headingRow->addWidget(m_heading);
-    m_scroll->setWidgetResizable(true);
     m_scroll->setFrameShape(QFrame::NoFrame);
-    m_scroll->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
-    m_scroll->setFocusPolicy(Qt::NoFocus); // focusing a tile scrolls it
     auto* column = new QVBoxLayout(this);
     column->setContentsMargins(0, 0, 0, 0);
     column->addWidget(header);

@@ -61,8 +61,7 @@ void resetSection(QWidget* section, const QString& title)
 {
     qDeleteAll(section->findChildren<QWidget*>(QString(), Qt::FindDirectChildrenOnly));
     section->hide(); // children added to a visible widget would only appear later
-    auto* heading = new QLabel(title, section);
-    heading->setProperty("role", "section");
+    auto* heading = makeLineLabel(title, "section", section);
     section->layout()->addWidget(heading);
 }
 
@@ -86,28 +85,19 @@ FinishCard::FinishCard(QWidget* parent)
     m_lostPointsLabel = makePlainLabel({}, "muted", this);
     m_lostPointsLabel->setObjectName(QStringLiteral("losses"));
     m_nextTitle = makePlainLabel({}, "", this);
-    m_nextButton = new QPushButton(tr("Next exercise"), this);
-    m_nextButton->setObjectName(QStringLiteral("finishNext"));
-    m_homeButton = new QPushButton(tr("All exercises"), this);
-    m_homeButton->setObjectName(QStringLiteral("finishHome"));
-    auto* resetButton = new QPushButton(tr("Start over"), this);
-    resetButton->setObjectName(QStringLiteral("finishAgain"));
-    auto* report = new QPushButton(tr("Report…"), this);
-    report->setObjectName(QStringLiteral("finishReport"));
+    m_nextButton = makePushButton(this, "finishNext", tr("Next exercise"));
+    m_homeButton = makePushButton(this, "finishHome", tr("All exercises"));
+    auto* resetButton = makePushButton(this, "finishAgain", tr("Start over"));
+    auto* report = makePushButton(this, "finishReport", tr("Report…"));
     report->setToolTip(tr("Save a report of this run as PDF or HTML"));
-    auto* recording = new QPushButton(tr("Save the recording…"), this);
-    recording->setObjectName(QStringLiteral("finishRecording"));
+    auto* recording = makePushButton(this, "finishRecording", tr("Save the recording…"));
     recording->setToolTip(tr("Save the whole run as one small file that you can open on any machine"));
-    m_exportButton = new QPushButton(tr("Export for real servers"), this);
-    m_exportButton->setObjectName(QStringLiteral("finishExport"));
+    m_exportButton = makePushButton(this, "finishExport", tr("Export for real servers"));
     connect(m_exportButton, &QPushButton::clicked, this, &FinishCard::exportRequested);
-    m_goalButton = new QPushButton(tr("Reach a goal alone (optional)"), this);
-    m_goalButton->setObjectName(QStringLiteral("finishGoal"));
-    m_deeperButton = new QPushButton(tr("Go deeper (optional)"), this);
-    m_deeperButton->setObjectName(QStringLiteral("finishDeeper"));
+    m_goalButton = makePushButton(this, "finishGoal", tr("Reach a goal alone (optional)"));
+    m_deeperButton = makePushButton(this, "finishDeeper", tr("Go deeper (optional)"));
     m_deeperButton->setToolTip(tr("Open the long version of this lab, which has more experiments and questions"));
-    m_cardsButton = new QPushButton(tr("All my cards"), this);
-    m_cardsButton->setObjectName(QStringLiteral("finishCards"));
+    m_cardsButton = makePushButton(this, "finishCards", tr("All my cards"));
     connect(m_goalButton, &QPushButton::clicked, this, [this] { Q_EMIT partRequested(lab::LabPart::Goal); });
     connect(m_deeperButton, &QPushButton::clicked, this, [this] { Q_EMIT partRequested(lab::LabPart::Long); });
     connect(m_cardsButton, &QPushButton::clicked, this, &FinishCard::cardsRequested);

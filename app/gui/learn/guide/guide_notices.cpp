@@ -42,8 +42,7 @@ GuideNotices::GuideNotices(QWidget* parent)
 
 QFrame* GuideNotices::makeWaitingCard()
 {
-    m_waitingCard = new QFrame(this);
-    m_waitingCard->setProperty("card", "soft");
+    m_waitingCard = makeCardBox(this, "soft");
     auto* row = new QHBoxLayout(m_waitingCard);
     row->setContentsMargins(14, 12, 14, 12);
     row->setSpacing(12);

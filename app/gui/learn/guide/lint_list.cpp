@@ -99,8 +99,7 @@ void LintList::updateRows()
 
 QWidget* LintList::makeRow(const lab::LintFinding& finding)
 {
-    auto* box = new QFrame(m_rows);
-    box->setProperty("card", "soft");
+    auto* box = makeCardBox(m_rows, "soft");
     auto* column = new QVBoxLayout(box);
     column->setContentsMargins(10, 6, 10, 5);
     column->setSpacing(1);

@@ -97,8 +97,7 @@ QuestionBox::QuestionBox(const std::vector<lab::CheckView>& checks, QWidget* par
     }
     if (std::ranges::none_of(m_entries, [](const Entry& entry) { return entry.number; }))
         return;
-    auto* button = new QPushButton(tr("Answer"), this);
-    button->setObjectName(QStringLiteral("answer"));
+    auto* button = makePushButton(this, "answer", tr("Answer"));
     button->setProperty("kind", "primary");
     connect(button, &QPushButton::clicked, this, &QuestionBox::answerNumbers);
     auto* field = m_entries.back().number;
@@ -167,8 +166,7 @@ void QuestionBox::addChoices(const lab::GuideQuestionView& question)
 /// Adds the button that submits the ticked check boxes of the last question.
 void QuestionBox::addSelectionButton()
 {
-    auto* submit = new QPushButton(tr("Answer"), this);
-    submit->setObjectName(QStringLiteral("answer"));
+    auto* submit = makePushButton(this, "answer", tr("Answer"));
     submit->setProperty("kind", "primary");
     connect(submit, &QPushButton::clicked, this, [this, index = m_entries.size() - 1] {
         QStringList ticked;

@@ -47,8 +47,7 @@ RoundRow::RoundRow(QWidget* parent)
     m_title = makePlainLabel({}, "", this);
     m_sentCountLabel = new QLabel(this);
     m_delayLabel = new QLabel(this);
-    m_points = new QLabel(this);
-    m_points->setProperty("role", "muted");
+    m_points = makeLineLabel({}, "muted", this);
     m_failureLabel = makePlainLabel({}, "error", this);
     m_failureLabel->hide();
     m_sentCountLabel->setMinimumWidth(qRound(sentColumnWidth * Theme::letter()));

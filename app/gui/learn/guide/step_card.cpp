@@ -164,8 +164,7 @@ void StepCard::makeChecksSection(const lab::StepView& step)
     m_retryMessage = makePlainLabel({}, "", m_checksSection);
     m_retryMessage->setFont(Theme::font(1.0, QFont::DemiBold));
     column->addWidget(m_retryMessage);
-    m_undoButton = new QPushButton(tr("Undo"), m_checksSection);
-    m_undoButton->setObjectName(QStringLiteral("undoMove"));
+    m_undoButton = makePushButton(m_checksSection, "undoMove", tr("Undo"));
     m_undoButton->setToolTip(tr("Take back your last action. This costs nothing."));
     connect(m_undoButton, &QPushButton::clicked, this, &StepCard::undoRequested);
     column->addWidget(m_undoButton, 0, Qt::AlignLeft);

@@ -21,8 +21,7 @@ StepHelp::StepHelp(QWidget* parent)
     auto* column = new QVBoxLayout(this);
     column->setContentsMargins(0, 2, 0, 0);
     column->setSpacing(7);
-    m_hintBox = new QFrame(this);
-    m_hintBox->setProperty("card", "warning");
+    m_hintBox = makeCardBox(this, "warning");
     auto* hintLayout = new QVBoxLayout(m_hintBox);
     hintLayout->setContentsMargins(12, 9, 12, 9);
     m_hints = new TermLabel(m_hintBox);
@@ -44,10 +43,8 @@ void StepHelp::makeConfirmation()
     column->setContentsMargins(12, 9, 12, 10);
     column->setSpacing(7);
     m_confirmationText = new WrapLabel(m_confirmation);
-    auto* solve = new QPushButton(tr("Solve"), m_confirmation);
-    solve->setObjectName(QStringLiteral("solveNow"));
-    m_notYetButton = new QPushButton(tr("Not yet"), m_confirmation);
-    m_notYetButton->setObjectName(QStringLiteral("solveNotYet"));
+    auto* solve = makePushButton(m_confirmation, "solveNow", tr("Solve"));
+    m_notYetButton = makePushButton(m_confirmation, "solveNotYet", tr("Not yet"));
     auto* buttons = new QHBoxLayout;
     buttons->addWidget(solve);
     buttons->addWidget(m_notYetButton);

@@ -89,11 +89,9 @@ BuildCard::BuildCard(QWidget* parent)
     m_countsLayout->addWidget(makeCountControls(m_targets, lab::NodeKind::Target, m_counts.targets), 1);
     auto* startLayout = new QVBoxLayout;
     startLayout->setSpacing(8);
-    m_startButton = new QPushButton(tr("Start cluster"), m_footer);
-    m_startButton->setObjectName(QStringLiteral("startCluster"));
+    m_startButton = makePushButton(m_footer, "startCluster", tr("Start cluster"));
     m_startButton->setProperty("kind", "primary");
-    auto* startEmpty = new QPushButton(tr("Start empty"), m_footer);
-    startEmpty->setObjectName(QStringLiteral("startEmpty"));
+    auto* startEmpty = makePushButton(m_footer, "startEmpty", tr("Start empty"));
     startEmpty->setToolTip(tr("Opens an empty canvas, on which you add the nodes and draw their links."));
     connect(startEmpty, &QPushButton::clicked, this, &BuildCard::emptyStartRequested);
     startLayout->addStretch(1);

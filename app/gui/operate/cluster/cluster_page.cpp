@@ -77,11 +77,8 @@ ClusterPage::ClusterPage(QWidget* parent)
     setObjectName(QStringLiteral("clusterPage"));
     auto* column = makeTightColumn(this);
     column->addWidget(makeTopBar());
-    m_scroll = new QScrollArea(this);
-    m_scroll->setWidgetResizable(true);
+    m_scroll = makeVerticalScrollArea(this);
     m_scroll->setFrameShape(QFrame::NoFrame);
-    m_scroll->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
-    m_scroll->setFocusPolicy(Qt::NoFocus);
     auto* content = new QWidget;
     auto* body = new QVBoxLayout(content);
     body->setSpacing(18);
@@ -108,10 +105,7 @@ ClusterPage::ClusterPage(QWidget* parent)
 
 QFrame* ClusterPage::makeTopBar()
 {
-    auto* bar = new QFrame(this);
-    bar->setObjectName(QStringLiteral("topBar"));
-    auto* row = new QHBoxLayout(bar);
-    row->setContentsMargins(14, 9, 14, 9);
+    auto [bar, row] = makePageBar(this, "topBar", {14, 9, 14, 9});
     row->setSpacing(8);
     m_backButton = makeIconButton(bar, "clusterBack", tr("All exercises"), QStringLiteral("Alt+Left"));
     auto* title = new QLabel(tr("Your own cluster"), bar);
@@ -129,10 +123,7 @@ QFrame* ClusterPage::makeTopBar()
 
 QFrame* ClusterPage::makeStatusBar()
 {
-    auto* bar = new QFrame(this);
-    bar->setObjectName(QStringLiteral("statusBar"));
-    auto* row = new QHBoxLayout(bar);
-    row->setContentsMargins(16, 5, 16, 5);
+    auto [bar, row] = makePageBar(this, "statusBar", {16, 5, 16, 5});
     auto* networkNote = makePlainLabel(hasCapability(Capability::Sockets)
             ? tr("All nodes run inside HA Lab and use only addresses in 127.0.0.0/8")
             : tr("The nodes run inside this page and reach nothing outside it"),
@@ -150,8 +141,7 @@ QWidget* ClusterPage::makeRecentSection(QWidget* parent)
     m_recentTitle = new QLabel(tr("Recent clusters"), m_recentBox);
     m_recentGrid = new QGridLayout;
     m_recentGrid->setSpacing(16);
-    m_showAllButton = new QPushButton(tr("Show all"), m_recentBox);
-    m_showAllButton->setObjectName(QStringLiteral("allRecent"));
+    m_showAllButton = makePushButton(m_recentBox, "allRecent", tr("Show all"));
     m_showAllButton->setSizePolicy(QSizePolicy::Fixed, QSizePolicy::Fixed);
     connect(m_showAllButton, &QPushButton::clicked, this, [this] {
         m_showsAllRecent = true;

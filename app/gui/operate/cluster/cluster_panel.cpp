@@ -72,8 +72,7 @@ ClusterPanel::ClusterPanel(LabController& controller, QWidget* parent)
     auto* headBox = new QWidget(this);
     auto* head = new FlowLayout(headBox, 6, 4); // the counts wrap below a long heading
     headRow->addWidget(headBox);
-    auto* heading = new QLabel(tr("Advice"), this);
-    heading->setProperty("role", "section");
+    auto* heading = makeLineLabel(tr("Advice"), "section", this);
     head->addWidget(heading);
     for (const char* meaning : {"alert", "pending", "gossip"}) {
         auto* chip = new QLabel(this);
@@ -81,10 +80,7 @@ ClusterPanel::ClusterPanel(LabController& controller, QWidget* parent)
         m_severityChips << chip;
         head->addWidget(chip);
     }
-    m_scroll = new QScrollArea(this);
-    m_scroll->setWidgetResizable(true);
-    m_scroll->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
-    m_scroll->setFocusPolicy(Qt::NoFocus);
+    m_scroll = makeVerticalScrollArea(this);
     m_list = new QWidget;
     m_column = new QVBoxLayout(m_list);
     m_column->setContentsMargins(12, 2, 8, 12);
@@ -144,8 +140,7 @@ ClusterPanel::ClusterPanel(LabController& controller, QWidget* parent)
 QWidget* ClusterPanel::makeMissingFilesNote()
 {
     auto* box = new QWidget(this);
-    auto* card = new QFrame(box);
-    card->setProperty("card", "warning");
+    auto* card = makeCardBox(box, "warning");
     m_missingFilesNote = new WrapLabel(card);
     m_missingFilesNote->setObjectName(QStringLiteral("missingFiles"));
     (new QVBoxLayout(card))->addWidget(m_missingFilesNote);
@@ -173,12 +168,10 @@ QWidget* ClusterPanel::makeFooter()
 {
     auto* box = new QWidget(this);
     auto* row = FlowLayout::createWithMargins(box, 6, {14, 8, 12, 8});
-    m_pairButton = new QPushButton(tr("Make it a pair"), this);
-    m_pairButton->setObjectName(QStringLiteral("makePair"));
+    m_pairButton = makePushButton(this, "makePair", tr("Make it a pair"));
     connect(m_pairButton, &QPushButton::clicked, this, &ClusterPanel::pairRequested);
     row->addWidget(m_pairButton);
-    m_patchButton = new QPushButton(tr("Apply to my files…"), this);
-    m_patchButton->setObjectName(QStringLiteral("applyToFiles"));
+    m_patchButton = makePushButton(this, "applyToFiles", tr("Apply to my files…"));
     connect(m_patchButton, &QPushButton::clicked, this, &ClusterPanel::patchRequested);
     m_openButton = new QPushButton(this);
     m_openButton->setObjectName(QStringLiteral("openOthers"));

@@ -35,9 +35,9 @@ public:
     void resetToOriginal() { setCluster(ClusterStart(m_original)); }
     const ClusterStart& start() const { return m_current; }
     void showSnapshot(const lab::SnapshotPtr& snapshot);
-    void addSection(QWidget* section);
+    void addSection(QWidget* section); ///< Places `section` above the findings.
     /// Adds a section below the scrolling part, where it does not move while the verdict grows.
-    void addFixedSection(QWidget* section); ///< Places `section` above the findings.
+    void addFixedSection(QWidget* section);
     /// Hides the findings of these rules, because the verdict already names them as causes.
     void setExplainedRules(std::set<std::string> rules);
     void setRunsFaster(bool runsFaster); ///< Says whether the lab shortens the intervals of the design.

@@ -31,10 +31,7 @@ FirePanel::FirePanel(LabController& controller, const tracking::NotificationHist
 {
     setObjectName(QStringLiteral("inspectorPanel")); // shares the style of the inspector
     auto* outer = makeTightColumn(this);
-    auto* scroll = new QScrollArea(this);
-    scroll->setWidgetResizable(true);
-    scroll->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
-    scroll->setFocusPolicy(Qt::NoFocus);
+    auto* scroll = makeVerticalScrollArea(this);
     auto* content = new QWidget;
     constexpr int wideFromEm = 52;
     auto* sections = new ResponsiveLayout(content, wideFromEm);
@@ -43,8 +40,7 @@ FirePanel::FirePanel(LabController& controller, const tracking::NotificationHist
     makeForm(sections->addSection(4, 0));
     makeForecast(sections->addSection(4, 0));
     auto* column = sections->addSection(3, 1);
-    m_firedTitle = new QLabel(tr("Fired by you"), content);
-    m_firedTitle->setProperty("role", "section");
+    m_firedTitle = makeLineLabel(tr("Fired by you"), "section", content);
     column->addWidget(m_firedTitle);
     m_firedColumn = new QVBoxLayout;
     m_firedColumn->setSpacing(8);
@@ -127,13 +123,11 @@ void FirePanel::makeForecast(QVBoxLayout* column)
     grid->setHorizontalSpacing(12);
     grid->setVerticalSpacing(5);
     grid->setColumnStretch(1, 1);
-    auto* title = new QLabel(tr("What will happen"), m_forecastCard);
-    title->setProperty("role", "title");
+    auto* title = makeLineLabel(tr("What will happen"), "title", m_forecastCard);
     grid->addWidget(title, 0, 0, 1, 2);
     const auto add = [&](const QString& name, WrapLabel*& value) {
         const int row = grid->rowCount();
-        auto* label = new QLabel(name, m_forecastCard);
-        label->setProperty("role", "muted");
+        auto* label = makeLineLabel(name, "muted", m_forecastCard);
         value = makeSelectableLabel({}, m_forecastCard);
         value->setAlignment(Qt::AlignRight | Qt::AlignTop);
         grid->addWidget(label, row, 0, Qt::AlignTop);
@@ -149,10 +143,8 @@ void FirePanel::makeForecast(QVBoxLayout* column)
     column->addWidget(m_statusLabel);
     auto* buttons = new QHBoxLayout;
     buttons->setSpacing(8);
-    auto* close = new QPushButton(tr("Close"), this);
-    close->setObjectName(QStringLiteral("closeFire"));
-    m_fireButton = new QPushButton(tr("Fire alert"), this);
-    m_fireButton->setObjectName(QStringLiteral("fire"));
+    auto* close = makePushButton(this, "closeFire", tr("Close"));
+    m_fireButton = makePushButton(this, "fire", tr("Fire alert"));
     m_fireButton->setProperty("kind", "primary");
     m_fireButton->setToolTip(tr("Ctrl+Enter"));
     buttons->addStretch(1);
@@ -167,8 +159,7 @@ void FirePanel::makeForecast(QVBoxLayout* column)
 
 void FirePanel::addFiredCard(const lab::FiredAlert& alert)
 {
-    auto* card = new QFrame(this);
-    card->setProperty("card", "true");
+    auto* card = makeCardBox(this);
     auto* row = new QHBoxLayout(card);
     row->setContentsMargins(12, 8, 10, 8);
     auto* texts = new QVBoxLayout;
@@ -183,8 +174,7 @@ void FirePanel::addFiredCard(const lab::FiredAlert& alert)
     texts->addWidget(title);
     texts->addWidget(subtitle);
     texts->addWidget(statusLabel);
-    auto* resolve = new QPushButton(tr("Resolve"), card);
-    resolve->setObjectName(QStringLiteral("resolve"));
+    auto* resolve = makePushButton(card, "resolve", tr("Resolve"));
     resolve->setAccessibleName(tr("Resolve %1").arg(title->text()));
     resolve->setSizePolicy(QSizePolicy::Fixed, QSizePolicy::Fixed);
     row->addLayout(texts, 1);

@@ -50,8 +50,7 @@ QWidget* OpenCard::makeDropArea()
         QStringLiteral("compose.yaml\nprometheus.yml  alertmanager.yml  rules.yml"), "muted", m_dropArea);
     for (auto* label : {m_icon, static_cast<QLabel*>(m_dropPrompt), static_cast<QLabel*>(m_supportedFilesLabel)})
         label->setAlignment(Qt::AlignCenter);
-    m_errorBox = new QFrame(m_dropArea);
-    m_errorBox->setProperty("card", "alert");
+    m_errorBox = makeCardBox(m_dropArea, "alert");
     auto* errorLayout = new QVBoxLayout(m_errorBox);
     errorLayout->setContentsMargins(14, 10, 14, 10);
     errorLayout->setSpacing(3);
@@ -63,11 +62,9 @@ QWidget* OpenCard::makeDropArea()
     errorLayout->addWidget(m_errorReason);
     auto* buttons = new QHBoxLayout;
     buttons->setSpacing(8);
-    m_filesButton = new QPushButton(tr("Choose files…"), m_dropArea);
-    m_filesButton->setObjectName(QStringLiteral("chooseFiles"));
+    m_filesButton = makePushButton(m_dropArea, "chooseFiles", tr("Choose files…"));
     m_filesButton->setToolTip(tr("Ctrl+O"));
-    auto* folderButton = new QPushButton(tr("Choose a folder…"), m_dropArea);
-    folderButton->setObjectName(QStringLiteral("chooseFolder"));
+    auto* folderButton = makePushButton(m_dropArea, "chooseFolder", tr("Choose a folder…"));
     buttons->addStretch(1);
     buttons->addWidget(m_filesButton);
     buttons->addWidget(folderButton);

@@ -154,8 +154,7 @@ void DrillDetailsView::showBlocks(QList<Block> blocks)
         auto* row = new QHBoxLayout;
         row->setSpacing(8);
         if (!prefix.isEmpty()) {
-            auto* prefixLabel = new QLabel(prefix, body);
-            prefixLabel->setProperty("role", "muted");
+            auto* prefixLabel = makeLineLabel(prefix, "muted", body);
             prefixLabel->setMinimumWidth(
                 prefixLabel->fontMetrics().horizontalAdvance(QString(prefix).replace(digit, QStringLiteral("0"))));
             row->addWidget(prefixLabel, 0, Qt::AlignTop);

@@ -41,8 +41,7 @@ template <class Label> Label* makeMutedLabel(QWidget* parent, const char* name)
 
 QVBoxLayout* makeCardLayout(QWidget* parent, int margin)
 {
-    auto* card = new QFrame(parent);
-    card->setProperty("card", "true");
+    auto* card = makeCardBox(parent);
     auto* column = new QVBoxLayout(card);
     column->setContentsMargins(margin, margin, margin, margin);
     column->setSpacing(2);
@@ -87,8 +86,7 @@ void DrillPage::buildHeader()
     m_progress->setAccessibleName(tr("Progress of the drill"));
     m_progress->setTextVisible(false);
     m_stopButton = withObjectName(new QPushButton(tr("Cancel"), m_header), "drillStop");
-    m_simulatedBadge = new QLabel(tr("SIMULATED"), m_header);
-    m_simulatedBadge->setProperty("role", "ok");
+    m_simulatedBadge = makeLineLabel(tr("SIMULATED"), "ok", m_header);
     auto* theme = m_header->addButton("drillTheme", Symbol::Theme, tr("Light or dark"), QStringLiteral("Ctrl+T"));
     m_header->clock()->hide();
     auto* row = m_header->row();

@@ -28,7 +28,7 @@ using lab::DesignEdit, lab::PartKind;
 SettingsForm::SettingsForm(std::function<RoutingPtr()> currentRouting, QWidget* parent)
     : QWidget(parent)
     , m_currentRouting(std::move(currentRouting))
-    , m_scroll(new QScrollArea(this))
+    , m_scroll(makeVerticalScrollArea(this))
     , m_rowColumn(new QVBoxLayout)
     , m_replicas(new ComboBox(this))
     , m_effect(makePlainLabel({}, "title", this))
@@ -62,10 +62,7 @@ SettingsForm::SettingsForm(std::function<RoutingPtr()> currentRouting, QWidget* 
         fields->addWidget(widget);
     fields->addStretch(1);
     m_scroll->setWidget(content);
-    m_scroll->setWidgetResizable(true);
     m_scroll->setFrameShape(QFrame::NoFrame);
-    m_scroll->setFocusPolicy(Qt::NoFocus);
-    m_scroll->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     auto* column = makeTightColumn(this);
     column->addWidget(m_scroll, 1);
     column->addWidget(makeHairline(this));

@@ -21,8 +21,7 @@ CommandRow::CommandRow(const std::string& command, QWidget* parent)
     connect(&Theme::instance(), &Theme::changed, code, [code] { code->setFont(Theme::mono()); });
     code->setText(addBreakHints(text));
     code->setTextInteractionFlags(Qt::TextSelectableByMouse);
-    auto* copy = new QPushButton(tr("Copy"), this);
-    copy->setObjectName(QStringLiteral("copyCommand"));
+    auto* copy = makePushButton(this, "copyCommand", tr("Copy"));
     copy->setAccessibleDescription(text);
     connect(copy, &QPushButton::clicked, this, [text] { QGuiApplication::clipboard()->setText(text); });
     auto* row = new QHBoxLayout(this);

@@ -104,22 +104,16 @@ ExportPage::ExportPage(QWidget* parent)
 
 QFrame* ExportPage::makeTopBar()
 {
-    auto* bar = new QFrame(this);
-    bar->setObjectName(QStringLiteral("topBar"));
-    auto* row = new QHBoxLayout(bar);
-    row->setContentsMargins(14, 9, 14, 9);
+    auto [bar, row] = makePageBar(this, "topBar", {14, 9, 14, 9});
     row->setSpacing(8);
     m_backButton = makeIconButton(bar, "exportBack", tr("Back to the lab"), QStringLiteral("Esc"));
-    auto* title = new QLabel(tr("Export"), bar);
-    title->setProperty("role", "title");
+    auto* title = makeLineLabel(tr("Export"), "title", bar);
     m_subtitle = new ElidedLabel(bar);
     m_subtitle->setProperty("role", "muted");
-    m_saveButton = new QPushButton(tr("Save"), bar);
-    m_saveButton->setObjectName(QStringLiteral("exportSave"));
+    m_saveButton = makePushButton(bar, "exportSave", tr("Save"));
     m_saveButton->setProperty("kind", "primary");
     m_saveButton->setSizePolicy(QSizePolicy::Fixed, QSizePolicy::Fixed);
-    m_elsewhereButton = new QPushButton(tr("Save elsewhere…"), bar);
-    m_elsewhereButton->setObjectName(QStringLiteral("exportElsewhere"));
+    m_elsewhereButton = makePushButton(bar, "exportElsewhere", tr("Save elsewhere…"));
     m_elsewhereButton->hide();
     m_themeButton = makeIconButton(bar, "exportTheme", tr("Light or dark"), QStringLiteral("Ctrl+T"));
     row->addWidget(m_backButton);
@@ -169,8 +163,7 @@ QWidget* ExportPage::makeFileHeader()
     m_viewModeTabs->setAccessibleName(tr("How the file is shown"));
     m_viewModeTabs->setTabs({{.id = QStringLiteral("reasons"), .title = tr("With reasons")},
         {.id = QStringLiteral("plain"), .title = tr("Plain text")}});
-    auto* copy = new QPushButton(tr("Copy"), header);
-    copy->setObjectName(QStringLiteral("exportCopy"));
+    auto* copy = makePushButton(header, "exportCopy", tr("Copy"));
     connect(copy, &QPushButton::clicked, this, [this] { QGuiApplication::clipboard()->setText(m_fileView->text()); });
     row->addWidget(m_fileName, 1);
     row->addWidget(m_viewModeTabs);
@@ -180,10 +173,7 @@ QWidget* ExportPage::makeFileHeader()
 
 QFrame* ExportPage::makeStatusBar()
 {
-    auto* bar = new QFrame(this);
-    bar->setObjectName(QStringLiteral("statusBar"));
-    auto* row = new QHBoxLayout(bar);
-    row->setContentsMargins(14, 4, 14, 4);
+    auto [bar, row] = makePageBar(this, "statusBar", {14, 4, 14, 4});
     m_statusLabel = new ElidedLabel(bar);
     m_statusLabel->setObjectName(QStringLiteral("exportChecked"));
     m_statusLabel->setProperty("role", "muted");

@@ -181,10 +181,7 @@ PairPage::~PairPage() { *m_isWanted = false; }
 
 QWidget* PairPage::makeTopBar()
 {
-    auto* bar = new QFrame(this);
-    bar->setObjectName(QStringLiteral("topBar"));
-    auto* row = new QHBoxLayout(bar);
-    row->setContentsMargins(14, 9, 14, 9);
+    auto [bar, row] = makePageBar(this, "topBar", {14, 9, 14, 9});
     auto* back = makeIconButton(bar, "pairBack", tr("Back to the lab"), QStringLiteral("Esc"));
     const auto applyTheme = [back] { back->setIcon(symbolIcon(Symbol::Back, Theme::instance().colors().text)); };
     applyTheme();

@@ -3,6 +3,7 @@
 #include "common/observe_cluster.h"
 #include "gui/kit/theme/theme.h"
 #include "gui/kit/widgets/check_box.h"
+#include "gui/kit/widgets/form_dialog.h"
 #include "gui/kit/widgets/text/display_text.h"
 #include "gui/kit/widgets/widget_factories.h"
 #include "gui/kit/widgets/wrap_label.h"
@@ -32,15 +33,10 @@ OpenRunningDialog::OpenRunningDialog(QWidget* parent)
     , m_discoverCheckBox(new CheckBox(tr("Also ask the &servers that these name"), this))
     , m_errorLabel(makePlainLabel({}, "error", this))
 {
-    constexpr int margin = 22, widthInFontUnits = 42, lines = 5;
+    constexpr int widthInFontUnits = 42, lines = 5;
     setObjectName(QStringLiteral("openRunning"));
     setWindowTitle(tr("Open a running cluster"));
-    setMinimumWidth(widthInFontUnits * Theme::letter());
-    auto* column = new QVBoxLayout(this);
-    column->setContentsMargins(margin, 18, margin, 16);
-    column->setSpacing(12);
-    auto* title = makePlainLabel(tr("Open a running cluster"), "", this);
-    title->setFont(Theme::font(1.2, QFont::DemiBold));
+    auto* column = makeFormColumn(this, tr("Open a running cluster"), widthInFontUnits);
     auto* description = makePlainLabel(
         tr("Enter the addresses of your Prometheus servers and Alertmanagers, one on each line. HA Lab only "
            "reads from them: it sends a few GET requests a second and changes nothing."),
@@ -60,12 +56,8 @@ OpenRunningDialog::OpenRunningDialog(QWidget* parent)
     m_errorLabel->setObjectName(QStringLiteral("runningFault"));
     m_errorLabel->hide();
     auto* buttons = new QDialogButtonBox(QDialogButtonBox::Cancel, this);
-    auto* open = buttons->addButton(tr("&Watch"), QDialogButtonBox::AcceptRole);
-    open->setObjectName(QStringLiteral("watchNow"));
-    setLook(open, "kind", QStringLiteral("primary"));
-    open->setDefault(true);
-    for (QWidget* widget : std::initializer_list<QWidget*>{title, description})
-        column->addWidget(widget);
+    addDefaultButton(buttons, "watchNow", tr("&Watch"));
+    column->addWidget(description);
     column->addLayout(form);
     column->addWidget(m_errorLabel);
     column->addWidget(buttons);

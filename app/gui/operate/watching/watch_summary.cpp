@@ -38,11 +38,8 @@ WatchSummary::WatchSummary(QWidget* parent)
     setAccessibleName(tr("The running cluster"));
     auto* outer = new QVBoxLayout(this);
     outer->setContentsMargins(0, 0, 0, 0);
-    auto* area = new QScrollArea(this);
-    area->setWidgetResizable(true);
+    auto* area = makeVerticalScrollArea(this);
     area->setFrameShape(QFrame::NoFrame);
-    area->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
-    area->setFocusPolicy(Qt::NoFocus);
     auto* body = new QWidget(area);
     auto* column = new QVBoxLayout(body);
     column->setContentsMargins(16, 14, 16, 14);
@@ -87,8 +84,7 @@ QWidget* WatchSummary::makeRehearsalSection()
     setLook(m_copyButton, "kind", QStringLiteral("primary"));
     column->addWidget(m_copyButton, 0, Qt::AlignLeft);
     connect(m_copyButton, &QPushButton::clicked, this, &WatchSummary::copyRequested);
-    m_drillButton = new QPushButton(tr("Drill…"), box);
-    m_drillButton->setObjectName(QStringLiteral("drillWatched"));
+    m_drillButton = makePushButton(box, "drillWatched", tr("Drill…"));
     m_drillButton->setToolTip(tr("Try each failure, and find the one that loses an alert (Ctrl+D)"));
     m_drillButton->setShortcut(Qt::CTRL | Qt::Key_D);
     column->addWidget(m_drillButton, 0, Qt::AlignLeft);
@@ -118,10 +114,8 @@ QWidget* WatchSummary::makeLogsSection()
     m_logs->setObjectName(QStringLiteral("watchedLogs"));
     m_logErrorLabel = addText(column, {}, "error");
     m_logErrorLabel->hide();
-    auto* add = new QPushButton(tr("Add a log…"), box);
-    add->setObjectName(QStringLiteral("addWatchedLog"));
-    m_explainButton = new QPushButton(tr("Explain notifications…"), box);
-    m_explainButton->setObjectName(QStringLiteral("explainWatched"));
+    auto* add = makePushButton(box, "addWatchedLog", tr("Add a log…"));
+    m_explainButton = makePushButton(box, "explainWatched", tr("Explain notifications…"));
     column->addWidget(add, 0, Qt::AlignLeft);
     column->addWidget(m_explainButton, 0, Qt::AlignLeft);
     connect(add, &QPushButton::clicked, this, &WatchSummary::addLogRequested);

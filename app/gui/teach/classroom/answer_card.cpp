@@ -145,8 +145,7 @@ AnswerCard::AnswerCard(const QString& title, bool isPrediction, QWidget* parent)
     column->setContentsMargins(18, 12, 14, 14);
     column->setSpacing(6);
     auto* head = new QHBoxLayout;
-    auto* name = new QLabel(title, this);
-    name->setProperty("role", "title");
+    auto* name = makeLineLabel(title, "title", this);
     m_questionCombo->setAccessibleName(tr("Question"));
     m_questionCombo->setSizeAdjustPolicy(QComboBox::AdjustToMinimumContentsLengthWithIcon);
     m_questionCombo->setMinimumContentsLength(14);

@@ -1,7 +1,7 @@
 #include "gui/teach/classroom/certificate_dialog.h"
 
 #include "classroom/messages.h"
-#include "gui/kit/theme/theme.h"
+#include "gui/kit/widgets/form_dialog.h"
 #include "gui/kit/widgets/text/missing_glyphs.h"
 #include "gui/kit/widgets/widget_factories.h"
 #include "gui/learn/report/glyph_warning.h"
@@ -21,15 +21,10 @@ CertificateDialog::CertificateDialog(const Certificate& certificate, QWidget* pa
     , m_course(new QLineEdit(certificate.course.isEmpty() ? defaultCourseTitle() : certificate.course, this))
     , m_errorLabel(makePlainLabel({}, "error", this))
 {
-    constexpr int margin = 22, widthInChars = 38;
+    constexpr int widthInChars = 38;
     setObjectName(QStringLiteral("myCertificate"));
     setWindowTitle(tr("Save my certificate"));
-    setMinimumWidth(widthInChars * Theme::letter());
-    auto* column = new QVBoxLayout(this);
-    column->setContentsMargins(margin, 18, margin, 16);
-    column->setSpacing(12);
-    auto* title = makePlainLabel(tr("Save my certificate"), "", this);
-    title->setFont(Theme::font(1.2, QFont::DemiBold));
+    auto* column = makeFormColumn(this, tr("Save my certificate"), widthInChars);
     m_name->setObjectName(QStringLiteral("certificateName"));
     m_course->setObjectName(QStringLiteral("certificateCourse"));
     for (auto* field : {m_name, m_course})
@@ -44,11 +39,7 @@ CertificateDialog::CertificateDialog(const Certificate& certificate, QWidget* pa
         "muted", this);
     m_errorLabel->hide();
     auto* buttons = new QDialogButtonBox(QDialogButtonBox::Cancel, this);
-    auto* save = buttons->addButton(tr("&Save…"), QDialogButtonBox::AcceptRole);
-    save->setObjectName(QStringLiteral("saveCertificate"));
-    setLook(save, "kind", QStringLiteral("primary"));
-    save->setDefault(true);
-    column->addWidget(title);
+    addDefaultButton(buttons, "saveCertificate", tr("&Save…"));
     column->addLayout(form);
     column->addWidget(makeMissingGlyphsNote(*m_name));
     column->addWidget(description);

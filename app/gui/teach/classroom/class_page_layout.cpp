@@ -45,10 +45,7 @@ ClassPage::ClassPage(ClassHost& classHost, QWidget* parent)
     m_watch = new SeatWatch(m_stack);
     m_stack->addWidget(m_watch);
     row->addWidget(m_stack, 1);
-    m_sideScrollArea = new QScrollArea(this);
-    m_sideScrollArea->setWidgetResizable(true);
-    m_sideScrollArea->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
-    m_sideScrollArea->setFocusPolicy(Qt::NoFocus);
+    m_sideScrollArea = makeVerticalScrollArea(this);
     m_panel = new SeatPanel(classHost.lessons(), m_sideScrollArea);
     m_sideScrollArea->setWidget(m_panel);
     row->addWidget(m_sideScrollArea);
@@ -124,10 +121,7 @@ void ClassPage::connectPanel()
 
 QFrame* ClassPage::makeTopBar()
 {
-    auto* bar = new QFrame(this);
-    bar->setObjectName(QStringLiteral("topBar"));
-    auto* row = new QHBoxLayout(bar);
-    row->setContentsMargins(14, 9, 14, 9);
+    auto [bar, row] = makePageBar(this, "topBar", {14, 9, 14, 9});
     row->setSpacing(8);
     m_back = makeIconButton(bar, "classBack", tr("Back"), QStringLiteral("Esc"));
     auto* title = new QLabel(tr("Your class"), bar);
@@ -136,17 +130,13 @@ QFrame* ClassPage::makeTopBar()
     m_exercise->setProperty("role", "muted");
     m_clock = new QLabel(bar);
     m_clock->setFont(Theme::mono(1.5));
-    auto* nextExerciseButton = new QPushButton(tr("Next exercise…"), bar);
-    nextExerciseButton->setObjectName(QStringLiteral("nextExercise"));
+    auto* nextExerciseButton = makePushButton(bar, "nextExercise", tr("Next exercise…"));
     nextExerciseButton->setToolTip(tr("Open another exercise for the whole class. Results so far are kept."));
-    m_freeze = new QPushButton(tr("Pause all"), bar);
-    m_freeze->setObjectName(QStringLiteral("freezeAll"));
+    m_freeze = makePushButton(bar, "freezeAll", tr("Pause all"));
     m_freeze->setToolTip(tr("Pause the labs of all students"));
-    m_save = new QPushButton(tr("Save…"), bar);
-    m_save->setObjectName(QStringLiteral("saveResults"));
+    m_save = makePushButton(bar, "saveResults", tr("Save…"));
     m_save->setToolTip(tr("Save a spreadsheet (Ctrl+S), or the certificates"));
-    auto* closeButton = new QPushButton(tr("Close the class"), bar);
-    closeButton->setObjectName(QStringLiteral("closeClass"));
+    auto* closeButton = makePushButton(bar, "closeClass", tr("Close the class"));
     m_theme = makeIconButton(bar, "classTheme", tr("Light or dark"), QStringLiteral("Ctrl+T"));
     row->addWidget(m_back);
     row->addSpacing(4);
@@ -168,8 +158,7 @@ QFrame* ClassPage::makeTopBar()
 
 QFrame* ClassPage::makeInvitation()
 {
-    auto* card = new QFrame(this);
-    card->setProperty("card", "soft");
+    auto* card = makeCardBox(this, "soft");
     auto* row = new QHBoxLayout(card);
     row->setContentsMargins(16, 8, 16, 8);
     row->setSpacing(16);
@@ -181,8 +170,7 @@ QFrame* ClassPage::makeInvitation()
     font.setBold(true);
     m_joinCode->setFont(font);
     m_joinCode->setTextInteractionFlags(Qt::TextSelectableByMouse);
-    auto* wall = new QPushButton(tr("Show on the wall"), card);
-    wall->setObjectName(QStringLiteral("showWall"));
+    auto* wall = makePushButton(card, "showWall", tr("Show on the wall"));
     wall->setToolTip(tr("Show address, code, exercise and time on the projector, without names and answers (F5)"));
     connect(wall, &QPushButton::clicked, this, &ClassPage::toggleWall);
     row->addWidget(m_invitation, 1);
@@ -193,8 +181,7 @@ QFrame* ClassPage::makeInvitation()
 
 QFrame* ClassPage::makeChangeNotice()
 {
-    m_labChangedNotice = new QFrame(this);
-    m_labChangedNotice->setProperty("card", "warning");
+    m_labChangedNotice = makeCardBox(this, "warning");
     m_labChangedNotice->hide();
     auto* row = new QHBoxLayout(m_labChangedNotice);
     row->setContentsMargins(16, 8, 16, 8);
@@ -202,8 +189,7 @@ QFrame* ClassPage::makeChangeNotice()
     auto* text =
         makePlainLabel(tr("You changed the files of this exercise. The students still have the earlier version."), "",
             m_labChangedNotice);
-    auto* send = new QPushButton(tr("Send it again…"), m_labChangedNotice);
-    send->setObjectName(QStringLiteral("sendAgain"));
+    auto* send = makePushButton(m_labChangedNotice, "sendAgain", tr("Send it again…"));
     connect(send, &QPushButton::clicked, this, &ClassPage::resendRequested);
     row->addWidget(text, 1);
     row->addWidget(send);
@@ -241,10 +227,7 @@ void ClassPage::addFilterButtons(QVBoxLayout& column)
 
 QWidget* ClassPage::makeSeats()
 {
-    auto* scroll = m_scroll = new QScrollArea(this);
-    scroll->setWidgetResizable(true);
-    scroll->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
-    scroll->setFocusPolicy(Qt::NoFocus);
+    auto* scroll = m_scroll = makeVerticalScrollArea(this);
     auto* page = new QWidget(scroll);
     auto* column = new QVBoxLayout(page);
     column->setContentsMargins(16, 14, 16, 14);
@@ -292,10 +275,7 @@ QWidget* ClassPage::makeSeats()
 
 QFrame* ClassPage::makeFooter()
 {
-    auto* bar = new QFrame(this);
-    bar->setObjectName(QStringLiteral("statusBar"));
-    auto* row = new QHBoxLayout(bar);
-    row->setContentsMargins(14, 4, 14, 4);
+    auto [bar, row] = makePageBar(this, "statusBar", {14, 4, 14, 4});
     m_status = new ElidedLabel(bar);
     m_status->setObjectName(QStringLiteral("classStatus"));
     auto* legend = new ElidedLabel(bar);

@@ -3,6 +3,7 @@
 #include "classroom/messages.h"
 #include "gui/kit/theme/theme.h"
 #include "gui/kit/widgets/controls/combo_box.h"
+#include "gui/kit/widgets/form_dialog.h"
 #include "gui/kit/widgets/text/display_text.h"
 #include "gui/kit/widgets/widget_factories.h"
 #include "gui/teach/classroom/reach_check.h"
@@ -27,15 +28,10 @@ OpenClassDialog::OpenClassDialog(const QString& exercise, const QList<InterfaceA
     , m_check(new ReachCheck(this))
     , m_errorLabel(makePlainLabel({}, "error", this))
 {
-    constexpr int margin = 22, widthInChars = 38, portMax = 65535, portMin = 1024;
+    constexpr int widthInChars = 38, portMax = 65535, portMin = 1024;
     setObjectName(QStringLiteral("openClass"));
     setWindowTitle(tr("Open a class"));
-    setMinimumWidth(widthInChars * Theme::letter());
-    auto* column = new QVBoxLayout(this);
-    column->setContentsMargins(margin, 18, margin, 16);
-    column->setSpacing(12);
-    auto* title = makePlainLabel(tr("A class with “%1”").arg(exercise), "", this);
-    title->setFont(Theme::font(1.2, QFont::DemiBold));
+    auto* column = makeFormColumn(this, tr("A class with “%1”").arg(exercise), widthInChars);
     auto* description = makePlainLabel(
         tr("Students join from their own machines. You see the progress of each student, and you can help."), "", this);
     m_address->setObjectName(QStringLiteral("classAddress"));
@@ -64,12 +60,8 @@ OpenClassDialog::OpenClassDialog(const QString& exercise, const QList<InterfaceA
     inside->addWidget(m_check);
     m_errorLabel->hide();
     auto* buttons = new QDialogButtonBox(QDialogButtonBox::Cancel, this);
-    m_open = buttons->addButton(QString(), QDialogButtonBox::AcceptRole);
-    m_open->setObjectName(QStringLiteral("openClassNow"));
-    setLook(m_open, "kind", QStringLiteral("primary"));
-    m_open->setDefault(true);
-    for (auto* widget : std::initializer_list<QWidget*>{title, description})
-        column->addWidget(widget);
+    m_open = addDefaultButton(buttons, "openClassNow", QString());
+    column->addWidget(description);
     column->addLayout(form);
     column->addWidget(card);
     auto* page = new WebBuildNotice(this);

@@ -18,12 +18,10 @@ WebBuildNotice::WebBuildNotice(QWidget* parent)
     setProperty("card", "warning");
     auto* column = new QVBoxLayout(this);
     column->setContentsMargins(14, 10, 14, 10);
-    auto* choose = new QPushButton(tr("Choose the folder of the web app…"), this);
-    choose->setObjectName(QStringLiteral("choosePage"));
+    auto* choose = makePushButton(this, "choosePage", tr("Choose the folder of the web app…"));
     choose->setAutoDefault(false);
     column->addWidget(m_text);
-    auto* chooseArchive = new QPushButton(tr("Choose its archive…"), this);
-    chooseArchive->setObjectName(QStringLiteral("choosePageArchive"));
+    auto* chooseArchive = makePushButton(this, "choosePageArchive", tr("Choose its archive…"));
     chooseArchive->setAutoDefault(false);
     auto* buttons = new QHBoxLayout;
     buttons->addWidget(choose);

@@ -24,24 +24,6 @@
 
 namespace halab::app {
 
-namespace {
-
-QFrame* notesCard(QWidget* parent)
-{
-    auto* card = new QFrame(parent);
-    card->setProperty("card", "true");
-    return card;
-}
-
-QLabel* sectionLabel(const QString& text, QWidget* parent)
-{
-    auto* label = new QLabel(text, parent);
-    label->setProperty("role", "section");
-    return label;
-}
-
-} // namespace
-
 NotesView::NotesView(Presenter& presenter, QWidget* parent)
     : QWidget(parent)
     , m_presenter(presenter)
@@ -85,10 +67,7 @@ NotesView::NotesView(Presenter& presenter, QWidget* parent)
 
 QFrame* NotesView::makeHeader()
 {
-    auto* bar = new QFrame(this);
-    bar->setObjectName(QStringLiteral("topBar"));
-    auto* row = new QHBoxLayout(bar);
-    row->setContentsMargins(20, 12, 16, 12);
+    auto [bar, row] = makePageBar(this, "topBar", {20, 12, 16, 12});
     row->setSpacing(14);
     m_title = new ElidedLabel(bar);
     m_title->setFont(Theme::font(1.15, QFont::DemiBold));
@@ -119,16 +98,14 @@ QFrame* NotesView::makeHeader()
 
 QFrame* NotesView::makeProjectorPreview()
 {
-    auto* card = notesCard(this);
+    auto* card = makeCardBox(this);
     auto* column = new QVBoxLayout(card);
     column->setContentsMargins(2, 8, 2, 12);
     column->setSpacing(8);
     auto* header = new QHBoxLayout;
     header->setContentsMargins(14, 0, 10, 0);
-    auto* title = new QLabel(tr("On the projector"), card);
-    title->setProperty("role", "title");
-    m_projectorStateLabel = new QLabel(card);
-    m_projectorStateLabel->setProperty("role", "ok");
+    auto* title = makeLineLabel(tr("On the projector"), "title", card);
+    m_projectorStateLabel = makeLineLabel({}, "ok", card);
     m_contentSelector = new ComboBox(card);
     m_contentSelector->setObjectName(QStringLiteral("projectorShows"));
     m_contentSelector->setAccessibleName(tr("What the projector shows"));
@@ -158,12 +135,11 @@ QFrame* NotesView::makeProjectorPreview()
 
 QFrame* NotesView::makeSceneList()
 {
-    auto* card = notesCard(this);
+    auto* card = makeCardBox(this);
     auto* column = new QVBoxLayout(card);
     column->setContentsMargins(16, 12, 16, 12);
     column->setSpacing(8);
-    m_positionLabel = new QLabel(card);
-    m_positionLabel->setProperty("role", "title");
+    m_positionLabel = makeLineLabel({}, "title", card);
     m_sceneList = new QTableWidget(0, 2, card);
     m_sceneList->setObjectName(QStringLiteral("moments"));
     m_sceneList->setAccessibleName(tr("Scenes of this step"));
@@ -208,8 +184,7 @@ QFrame* NotesView::makeSceneList()
     attachPopupMenu(*m_beginAtButton, new QMenu(m_beginAtButton));
     buttons->addWidget(m_beginAtButton);
     buttons->addStretch(1);
-    m_next = new QPushButton(tr("Next scene"), card);
-    m_next->setObjectName(QStringLiteral("nextMoment"));
+    m_next = makePushButton(card, "nextMoment", tr("Next scene"));
     m_next->setProperty("kind", "primary");
     m_next->setToolTip(tr("Space or Page Down"));
     connect(m_next, &QPushButton::clicked, &m_presenter, &Presenter::next);
@@ -222,13 +197,12 @@ QFrame* NotesView::makeSceneList()
 
 QFrame* NotesView::makeNotes()
 {
-    auto* card = notesCard(this);
+    auto* card = makeCardBox(this);
     auto* column = new QVBoxLayout(card);
     column->setContentsMargins(24, 16, 20, 16);
     column->setSpacing(12);
     auto* header = new QHBoxLayout;
-    auto* title = new QLabel(tr("Your notes"), card);
-    title->setProperty("role", "title");
+    auto* title = makeLineLabel(tr("Your notes"), "title", card);
     header->addWidget(title);
     header->addStretch(1);
     const auto addZoomButton = [&](const QString& text, const QString& name, int steps) {
@@ -242,8 +216,7 @@ QFrame* NotesView::makeNotes()
     };
     addZoomButton(tr("A−"), tr("Smaller notes"), -1);
     addZoomButton(tr("A+"), tr("Larger notes"), 1);
-    m_edit = new QPushButton(tr("Edit"), card);
-    m_edit->setObjectName(QStringLiteral("editNotes"));
+    m_edit = makePushButton(card, "editNotes", tr("Edit"));
     connect(m_edit, &QPushButton::clicked, this, [this] { setEditing(m_pages->currentWidget() != m_editor); });
     header->addWidget(m_edit);
     m_pages = new QStackedWidget(card);
@@ -268,17 +241,14 @@ QFrame* NotesView::makeNotes()
     column->addLayout(header);
     column->addWidget(m_pages, 1);
     column->addWidget(makeHairline(card));
-    column->addWidget(sectionLabel(tr("Next"), card));
+    column->addWidget(makeLineLabel(tr("Next"), "section", card));
     column->addWidget(m_nextSceneLabel);
     return card;
 }
 
 QFrame* NotesView::makeFooter()
 {
-    auto* bar = new QFrame(this);
-    bar->setObjectName(QStringLiteral("statusBar"));
-    auto* row = new QHBoxLayout(bar);
-    row->setContentsMargins(14, 4, 14, 4);
+    auto [bar, row] = makePageBar(this, "statusBar", {14, 4, 14, 4});
     auto* hintLabel = new ElidedLabel(bar);
     hintLabel->setProperty("role", "muted");
     hintLabel->setText(tr("N: notes, S: side by side, T: light or dark, + and −: size"));

@@ -61,8 +61,7 @@ void SequencePage::createToolBar(EventsPanel& events)
     };
     m_zoomOutButton = zoomButton("sequenceWider", tr("Zoom out (−)"), SequenceView::zoomStep);
     m_zoomInButton = zoomButton("sequenceCloser", tr("Zoom in (+)"), 1 / SequenceView::zoomStep);
-    m_visibleDurationLabel = new QLabel(m_toolBar);
-    m_visibleDurationLabel->setProperty("role", "muted");
+    m_visibleDurationLabel = makeLineLabel({}, "muted", m_toolBar);
     m_visibleDurationLabel->setAlignment(Qt::AlignCenter);
     m_visibleDurationLabel->setMinimumWidth(
         QFontMetrics(Theme::font()).horizontalAdvance(QStringLiteral("00 min wide")));

@@ -33,13 +33,6 @@ namespace {
 /// the selectors move to their own row.
 constexpr int sideBySideCardsWidthMin = 88, inlineSelectorsWidthMin = 96;
 
-QFrame* makeCard(QWidget* parent, const char* style = "true")
-{
-    auto* card = new QFrame(parent);
-    card->setProperty("card", style);
-    return card;
-}
-
 /// Returns a filled icon for directly observed events, or a dashed icon for inferred events. The timeline diagram uses
 /// the same styles.
 QIcon kindIcon(bool isObserved)
@@ -80,10 +73,7 @@ StoryPage::StoryPage(QWidget* parent)
     column->addWidget(m_secondBar);
 
     m_stack = new QStackedWidget(this);
-    m_scroll = new QScrollArea(m_stack);
-    m_scroll->setWidgetResizable(true);
-    m_scroll->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
-    m_scroll->setFocusPolicy(Qt::NoFocus);
+    m_scroll = makeVerticalScrollArea(m_stack);
     auto* page = new QWidget(m_scroll);
     auto* cards = new QVBoxLayout(page);
     cards->setContentsMargins(16, 16, 16, 12);
@@ -131,17 +121,13 @@ void StoryPage::embedInPane()
 
 QFrame* StoryPage::makeTopBar()
 {
-    auto* bar = new QFrame(this);
-    bar->setObjectName(QStringLiteral("topBar"));
-    auto* row = new QHBoxLayout(bar);
-    row->setContentsMargins(14, 9, 14, 9);
+    auto [bar, row] = makePageBar(this, "topBar", {14, 9, 14, 9});
     row->setSpacing(8);
     m_backButton = makeIconButton(bar, "storyBack", tr("Back"), QStringLiteral("Esc"));
     m_title = new ElidedLabel(bar);
     m_title->setFont(Theme::font(1.15, QFont::DemiBold));
     m_title->setText(tr("Why did two notifications come?"));
-    m_copyButton = new QPushButton(tr("Copy as text"), bar);
-    m_copyButton->setObjectName(QStringLiteral("storyCopy"));
+    m_copyButton = makePushButton(bar, "storyCopy", tr("Copy as text"));
     m_copyButton->setSizePolicy(QSizePolicy::Fixed, QSizePolicy::Fixed);
     m_themeButton = makeIconButton(bar, "storyTheme", tr("Light or dark"), QStringLiteral("Ctrl+T"));
     row->addWidget(m_backButton);
@@ -165,8 +151,7 @@ QWidget* StoryPage::makeSelectors()
     row->setContentsMargins(0, 0, 0, 0);
     row->setSpacing(8);
     const auto addComboBox = [&](const QString& name, const char* objectName, int stretch) {
-        auto* label = new QLabel(name, m_selectors);
-        label->setProperty("role", "muted");
+        auto* label = makeLineLabel(name, "muted", m_selectors);
         auto* combo = new ComboBox(m_selectors);
         combo->setObjectName(QString::fromLatin1(objectName));
         combo->setAccessibleName(name);
@@ -184,7 +169,7 @@ QWidget* StoryPage::makeSelectors()
 
 QFrame* StoryPage::makeAnswerCard(QWidget* parent)
 {
-    auto* card = makeCard(parent, "current");
+    auto* card = makeCardBox(parent, "current");
     card->setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Fixed);
     auto* column = new QVBoxLayout(card);
     column->setContentsMargins(20, 14, 20, 14);
@@ -203,15 +188,14 @@ QFrame* StoryPage::makeAnswerCard(QWidget* parent)
 
 QFrame* StoryPage::makeTimelineCard(QWidget* parent)
 {
-    auto* card = makeCard(parent);
+    auto* card = makeCardBox(parent);
     card->setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Fixed);
     auto* column = new QVBoxLayout(card);
     column->setContentsMargins(16, 10, 12, 8);
     column->setSpacing(6);
     auto* header = new QHBoxLayout;
     header->setSpacing(10);
-    m_scopeLabel = new QLabel(card);
-    m_scopeLabel->setProperty("role", "title");
+    m_scopeLabel = makeLineLabel({}, "title", card);
     m_date = new ElidedLabel(card);
     m_date->setProperty("role", "muted");
     header->addWidget(m_scopeLabel);
@@ -242,18 +226,16 @@ QFrame* StoryPage::makeTimelineCard(QWidget* parent)
 
 QFrame* StoryPage::makeTableCard(QWidget* parent)
 {
-    auto* card = makeCard(parent);
+    auto* card = makeCardBox(parent);
     auto* column = new QVBoxLayout(card);
     column->setContentsMargins(14, 10, 12, 12);
     column->setSpacing(6);
     auto* header = new QHBoxLayout;
     header->setSpacing(10);
-    auto* title = new QLabel(tr("How we know"), card);
-    title->setProperty("role", "title");
+    auto* title = makeLineLabel(tr("How we know"), "title", card);
     m_fileNamesLabel = new ElidedLabel(card);
     m_fileNamesLabel->setProperty("role", "muted");
-    m_addFile = new QPushButton(tr("Add a file…"), card);
-    m_addFile->setObjectName(QStringLiteral("storyAddFile"));
+    m_addFile = makePushButton(card, "storyAddFile", tr("Add a file…"));
     m_addFile->setSizePolicy(QSizePolicy::Fixed, QSizePolicy::Fixed);
     connect(m_addFile, &QPushButton::clicked, this, [this] { chooseFiles(true); });
     header->addWidget(title);
@@ -298,8 +280,7 @@ QWidget* StoryPage::makePlaceholder()
     m_placeholderText->setObjectName(QStringLiteral("storyNote"));
     m_placeholderText->setAlignment(Qt::AlignCenter);
     m_placeholderText->setFont(Theme::font(1.15));
-    m_chooseFilesButton = new QPushButton(tr("Choose files…"), m_placeholder);
-    m_chooseFilesButton->setObjectName(QStringLiteral("storyChoose"));
+    m_chooseFilesButton = makePushButton(m_placeholder, "storyChoose", tr("Choose files…"));
     m_chooseFilesButton->setSizePolicy(QSizePolicy::Fixed, QSizePolicy::Fixed);
     connect(m_chooseFilesButton, &QPushButton::clicked, this, [this] { chooseFiles(); });
     column->addStretch(1);
@@ -321,10 +302,7 @@ void StoryPage::showPlaceholder(const QString& text, bool isBusy)
 
 QFrame* StoryPage::makeStatusBar()
 {
-    auto* bar = new QFrame(this);
-    bar->setObjectName(QStringLiteral("statusBar"));
-    auto* row = new QHBoxLayout(bar);
-    row->setContentsMargins(14, 4, 14, 4);
+    auto [bar, row] = makePageBar(this, "statusBar", {14, 4, 14, 4});
     m_momentCountsLabel = new ElidedLabel(bar);
     m_statusNoteLabel = new ElidedLabel(bar);
     for (auto* label : {m_momentCountsLabel, m_statusNoteLabel})

@@ -109,18 +109,15 @@ void RecordingPage::buildHeader()
     m_badge->setToolTip(tr("A recorded run. You can look at any moment, but you cannot change the nodes."));
     m_header->clock()->setObjectName(QStringLiteral("recordingClock"));
     m_header->clock()->setAccessibleName(tr("Moment on the screen"));
-    m_compareButton = new QPushButton(tr("Compare…"), m_header);
-    m_compareButton->setObjectName(QStringLiteral("compareRecording"));
+    m_compareButton = makePushButton(m_header, "compareRecording", tr("Compare…"));
     m_compareButton->setToolTip(tr("Compare with another run of the same lab"));
-    auto* report = new QPushButton(tr("Report…"), m_header);
-    report->setObjectName(QStringLiteral("reportRecording"));
+    auto* report = makePushButton(m_header, "reportRecording", tr("Report…"));
     report->setToolTip(tr("Save a report of this run as PDF or HTML"));
     report->setProperty("kind", "primary");
     auto* table =
         m_header->addButton("recordingTable", Symbol::Table, tr("Diagram or table"), QStringLiteral("Ctrl+L"));
     auto* theme = m_header->addButton("recordingTheme", Symbol::Theme, tr("Light or dark"), QStringLiteral("Ctrl+T"));
-    m_playButton = new QPushButton(tr("Play"), m_header);
-    m_playButton->setObjectName(QStringLiteral("playRecording"));
+    m_playButton = makePushButton(m_header, "playRecording", tr("Play"));
     connect(m_playButton, &QPushButton::clicked, this, &RecordingPage::togglePlayback);
     auto* row = m_header->row();
     row->addWidget(back);

@@ -35,11 +35,8 @@ RunSummary::RunSummary(QWidget* parent)
     for (QWidget* part : std::initializer_list<QWidget*>{m_title, m_description, m_score, m_scoreBar})
         texts->addWidget(part);
     outer->addWidget(header);
-    auto* area = new QScrollArea(this);
-    area->setWidgetResizable(true);
+    auto* area = makeVerticalScrollArea(this);
     area->setFrameShape(QFrame::NoFrame);
-    area->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
-    area->setFocusPolicy(Qt::NoFocus);
     m_list = new QWidget(area);
     m_column = new QVBoxLayout(m_list);
     m_column->setContentsMargins(12, 4, 12, 12);
@@ -84,8 +81,7 @@ void RunSummary::setRun(const std::shared_ptr<const lab::GuideView>& guide, Time
             time->setAccessibleName(tr("Go to step %1, at %2").arg(i + 1).arg(time->text()));
         }
         connect(time, &QToolButton::clicked, this, [this, startedAt] { Q_EMIT momentRequested(startedAt); });
-        auto* points = new QLabel(box);
-        points->setProperty("role", "muted");
+        auto* points = makeLineLabel({}, "muted", box);
         row->addWidget(title, 1);
         row->addWidget(time, 0, Qt::AlignTop);
         row->addWidget(points, 0, Qt::AlignTop);
@@ -124,8 +120,7 @@ void RunSummary::addStory(const drill::DrillFinding& finding, Time start, const 
 
 void RunSummary::addCause(const QString& explanation)
 {
-    auto* heading = new QLabel(tr("Why"), m_list);
-    heading->setProperty("role", "title");
+    auto* heading = makeLineLabel(tr("Why"), "title", m_list);
     auto* text = makePlainLabel(addBreakHints(explanation), "", m_list);
     text->setObjectName(QStringLiteral("findingCause"));
     m_column->insertWidget(m_column->count() - 1, heading);

@@ -11,8 +11,6 @@
 #include "host/vocabulary.h"
 
 #include <QApplication>
-#include <QFrame>
-#include <QHBoxLayout>
 #include <QKeyEvent>
 #include <QPushButton>
 #include <QVBoxLayout>
@@ -42,10 +40,7 @@ VariationView::VariationView(QWidget* parent)
 
 QWidget* VariationView::makeHeader()
 {
-    auto* header = new QFrame(this);
-    header->setObjectName(QStringLiteral("topBar"));
-    auto* row = new QHBoxLayout(header);
-    row->setContentsMargins(18, 10, 14, 10);
+    auto [header, row] = makePageBar(this, "topBar", {18, 10, 14, 10});
     auto* texts = new QVBoxLayout;
     texts->setSpacing(1);
     m_title = makePlainLabel({}, "muted", header);
@@ -60,8 +55,7 @@ QWidget* VariationView::makeHeader()
     m_playButton->setObjectName(QStringLiteral("variationPlay"));
     m_backButton = new QPushButton(this);
     m_backButton->setObjectName(QStringLiteral("variationBack"));
-    m_closeWhyButton = new QPushButton(tr("Close the explanation"), this);
-    m_closeWhyButton->setObjectName(QStringLiteral("variationCloseWhy"));
+    m_closeWhyButton = makePushButton(this, "variationCloseWhy", tr("Close the explanation"));
     row->addWidget(m_closeWhyButton, 0, Qt::AlignBottom);
     m_closeWhyButton->hide();
     connect(m_closeWhyButton, &QPushButton::clicked, this, &VariationView::closeExplanation);

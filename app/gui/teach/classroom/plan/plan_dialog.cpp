@@ -29,13 +29,6 @@ namespace {
 
 constexpr int breakMinutes = 15;
 
-QLabel* planHeading(const QString& text, QWidget* parent)
-{
-    auto* label = new QLabel(text, parent);
-    label->setProperty("role", "section");
-    return label;
-}
-
 /// Fills `plan` from one day of a course track. Items that have already started stay, and `day` replaces the rest.
 /// Skips duplicate exercises and redundant breaks.
 void applyTrackDay(const QList<TrackInfo::Item>& day, DayPlan& plan)
@@ -127,8 +120,7 @@ QWidget* PlanDialog::makeHeader()
 
 QWidget* PlanDialog::makeExerciseList(const CourseInfo& course)
 {
-    auto* box = new QFrame(this);
-    box->setProperty("card", "true");
+    auto* box = makeCardBox(this);
     auto* boxLayout = new QVBoxLayout(box);
     boxLayout->setContentsMargins(2, 10, 2, 2);
     if (!course.tracks.isEmpty()) {
@@ -137,16 +129,13 @@ QWidget* PlanDialog::makeExerciseList(const CourseInfo& course)
         top->addWidget(makeTrackChooser(course, box));
         boxLayout->addLayout(top);
     }
-    auto* scroll = new QScrollArea(box);
-    scroll->setWidgetResizable(true);
-    scroll->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
-    scroll->setFocusPolicy(Qt::NoFocus);
+    auto* scroll = makeVerticalScrollArea(box);
     auto* page = new QWidget(scroll);
     auto* column = new QVBoxLayout(page);
     column->setContentsMargins(14, 0, 8, 8);
     column->setSpacing(2);
     for (const auto& chapter : course.chapters) {
-        column->addWidget(planHeading(chapter.title, page));
+        column->addWidget(makeLineLabel(chapter.title, "section", page));
         for (const auto& lab : chapter.labs) {
             if (!lab.isExercise()) {
                 auto* broken = makePlainLabel(planTitle({.lab = lab.id}, chapter.labs), "error", page);
@@ -196,8 +185,7 @@ QWidget* PlanDialog::makePlan()
     auto* column = new QVBoxLayout(box);
     column->setContentsMargins(0, 0, 0, 0);
     column->setSpacing(10);
-    auto* card = new QFrame(box);
-    card->setProperty("card", "true");
+    auto* card = makeCardBox(box);
     auto* inside = new QVBoxLayout(card);
     inside->setContentsMargins(4, 4, 4, 4);
     m_table = new QTableView(card);

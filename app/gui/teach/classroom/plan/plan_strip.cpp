@@ -31,8 +31,7 @@ PlanStrip::PlanStrip(ClassHost& classHost, QWidget* parent)
     m_startNextButton->setObjectName(QStringLiteral("planNext"));
     setLook(m_startNextButton, "kind", QStringLiteral("primary"));
     m_editPlanButton->setObjectName(QStringLiteral("planEdit"));
-    auto* present = new QPushButton(tr("Present"), this);
-    present->setObjectName(QStringLiteral("presentExercise"));
+    auto* present = makePushButton(this, "presentExercise", tr("Present"));
     present->setToolTip(tr("Show the demo of this exercise on the projector"));
     connect(present, &QPushButton::clicked, this, &PlanStrip::presentRequested);
     row->addLayout(texts, 1);

@@ -71,12 +71,10 @@ SeatPanel::SeatPanel(const LessonCache& lessons, QWidget* parent)
 
 QWidget* SeatPanel::makeCauseCard()
 {
-    auto* card = new QFrame(this);
-    card->setProperty("card", "soft");
+    auto* card = makeCardBox(this, "soft");
     auto* inside = new QVBoxLayout(card);
     inside->setContentsMargins(14, 10, 14, 10);
-    auto* title = new QLabel(tr("THE CAUSE, WHICH ONLY YOU SEE"), card);
-    title->setProperty("role", "section");
+    auto* title = makeLineLabel(tr("THE CAUSE, WHICH ONLY YOU SEE"), "section", card);
     m_causeLabel = new WrapLabel(card);
     m_causeLabel->setObjectName(QStringLiteral("incidentCause"));
     inside->addWidget(title);
@@ -91,8 +89,7 @@ QWidget* SeatPanel::makeHints()
     auto* column = new QVBoxLayout(m_hintSection);
     column->setContentsMargins(0, 0, 0, 0);
     column->setSpacing(8);
-    auto* title = new QLabel(tr("Send a hint"), m_hintSection);
-    title->setProperty("role", "section");
+    auto* title = makeLineLabel(tr("Send a hint"), "section", m_hintSection);
     m_hintChoicesLayout = new QVBoxLayout;
     m_hintChoicesLayout->setSpacing(2);
     m_hints = new QButtonGroup(this);
@@ -101,10 +98,8 @@ QWidget* SeatPanel::makeHints()
     m_customHintEdit->setAccessibleName(tr("A hint in your own words"));
     m_customHintEdit->setPlaceholderText(tr("In your own words…"));
     m_customHintEdit->setMaxLength(int(classroom::textBytesMax) / 4);
-    auto* costNote = new QLabel(tr("Costs no points"), m_hintSection);
-    costNote->setProperty("role", "muted");
-    m_send = new QPushButton(tr("Send the hint"), m_hintSection);
-    m_send->setObjectName(QStringLiteral("sendHint"));
+    auto* costNote = makeLineLabel(tr("Costs no points"), "muted", m_hintSection);
+    m_send = makePushButton(m_hintSection, "sendHint", tr("Send the hint"));
     m_send->setProperty("kind", "primary");
     m_sendToStuckButton = new QPushButton(this);
     m_sendToStuckButton->setObjectName(QStringLiteral("sendHintToStuck"));
@@ -141,8 +136,7 @@ QWidget* SeatPanel::makeActions()
     column->setContentsMargins(0, 0, 0, 0);
     column->setSpacing(12);
     column->addWidget(makeHairline(box));
-    m_watch = new QPushButton(tr("Watch the lab"), box);
-    m_watch->setObjectName(QStringLiteral("watchSeat"));
+    m_watch = makePushButton(box, "watchSeat", tr("Watch the lab"));
     m_watch->setToolTip(tr("Watch this student's lab (W). The student is told."));
     column->addWidget(m_watch, 0, Qt::AlignLeft);
     auto* row = new QHBoxLayout;
@@ -152,8 +146,7 @@ QWidget* SeatPanel::makeActions()
     m_sendToStepButton->setToolTip(tr("Start the exercise at a certain step. The lab does the steps before it."));
     m_sendToStepButton->setFocusPolicy(Qt::StrongFocus);
     attachPopupMenu(*m_sendToStepButton, new QMenu(m_sendToStepButton));
-    m_remove = new QPushButton(tr("Remove"), box);
-    m_remove->setObjectName(QStringLiteral("removeSeat"));
+    m_remove = makePushButton(box, "removeSeat", tr("Remove"));
     m_remove->setToolTip(tr("Remove this student from the class. The student is told."));
     row->addWidget(m_sendToStepButton);
     row->addWidget(m_remove);

@@ -69,15 +69,13 @@ ClassStrip::ClassStrip(StudentSession& session, QWidget* parent)
 
 QFrame* ClassStrip::makeMessageCard()
 {
-    m_messageCard = new QFrame(this);
-    m_messageCard->setProperty("card", "soft");
+    m_messageCard = makeCardBox(this, "soft");
     auto* inside = new QHBoxLayout(m_messageCard);
     inside->setContentsMargins(14, 8, 8, 8);
     inside->setSpacing(12);
     m_message = makePlainLabel({}, "", m_messageCard);
     m_message->setObjectName(QStringLiteral("classMessage"));
-    auto* dismiss = new QPushButton(tr("Dismiss"), m_messageCard);
-    dismiss->setObjectName(QStringLiteral("classMessageRead"));
+    auto* dismiss = makePushButton(m_messageCard, "classMessageRead", tr("Dismiss"));
     inside->addWidget(m_message, 1);
     inside->addWidget(dismiss, 0, Qt::AlignTop);
     connect(dismiss, &QPushButton::clicked, this, &ClassStrip::clearMessages);

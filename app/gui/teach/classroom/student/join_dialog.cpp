@@ -2,7 +2,7 @@
 
 #include "classroom/join_code.h"
 #include "classroom/messages.h"
-#include "gui/kit/theme/theme.h"
+#include "gui/kit/widgets/form_dialog.h"
 #include "gui/kit/widgets/text/display_text.h"
 #include "gui/kit/widgets/text/missing_glyphs.h"
 #include "gui/kit/widgets/widget_factories.h"
@@ -21,15 +21,10 @@ JoinDialog::JoinDialog(const QString& address, const QString& name, QWidget* par
     , m_name(new QLineEdit(name, this))
     , m_errorLabel(makePlainLabel({}, "error", this))
 {
-    constexpr int margin = 22, widthInChars = 34;
+    constexpr int widthInChars = 34;
     setObjectName(QStringLiteral("joinClass"));
     setWindowTitle(tr("Join a class"));
-    setMinimumWidth(widthInChars * Theme::letter());
-    auto* column = new QVBoxLayout(this);
-    column->setContentsMargins(margin, 18, margin, 16);
-    column->setSpacing(12);
-    auto* title = makePlainLabel(tr("Join a class"), "", this);
-    title->setFont(Theme::font(1.2, QFont::DemiBold));
+    auto* column = makeFormColumn(this, tr("Join a class"), widthInChars);
     m_addressEdit->setObjectName(QStringLiteral("classPlace"));
     m_addressEdit->setPlaceholderText(tr("code or address from your teacher"));
     m_name->setObjectName(QStringLiteral("classNameOfMine"));
@@ -46,11 +41,7 @@ JoinDialog::JoinDialog(const QString& address, const QString& name, QWidget* par
     m_errorLabel->setObjectName(QStringLiteral("joinFault"));
     m_errorLabel->hide();
     auto* buttons = new QDialogButtonBox(QDialogButtonBox::Cancel, this);
-    auto* join = buttons->addButton(tr("&Join"), QDialogButtonBox::AcceptRole);
-    join->setObjectName(QStringLiteral("joinNow"));
-    setLook(join, "kind", QStringLiteral("primary"));
-    join->setDefault(true);
-    column->addWidget(title);
+    addDefaultButton(buttons, "joinNow", tr("&Join"));
     column->addLayout(form);
     column->addWidget(makeMissingGlyphsNote(*m_name));
     column->addWidget(privacyNote);
