@@ -55,6 +55,8 @@ struct FaultDefinition {
         int min = 0, max = 0;
     };
 
+    static bool inAnyState(NodeState /*state*/) { return true; }
+
     std::string_view keyword; ///< identifies the fault in lab.yaml, on the console and in a LabCommand
     Target target;
     Icon icon;
@@ -63,10 +65,10 @@ struct FaultDefinition {
     /// Announces the fault in a demo, after "We will". %1 is its target. If it is empty, the demo quotes `label`.
     std::string_view plannedText = {};
     /// What the fault corresponds to on a real system, such as "SIGTERM". May be empty.
-    std::string_view realWorldEquivalent;
+    std::string_view realWorldEquivalent = {};
     std::string_view tooltip;
     /// Returns true if the fault can be applied to a node in this state. Link faults allow any state.
-    bool (*isPossibleIn)(NodeState state);
+    bool (*isPossibleIn)(NodeState state) = inAnyState;
     Status (*apply)(Fleet& fleet, LinkFaultController& linkController, const LabCommand& command, Actor by);
     /// The kinds of trace event that are recorded when this fault is applied, apart from the generic `fault` event.
     std::array<std::string_view, 2> eventKinds = {};
