@@ -60,7 +60,6 @@ struct Snapshot {
     SceneList scenes; ///< The latest scenes of the demo, oldest first. nullptr if the lab is not being presented.
     bool hasHiddenFaults = false; ///< Links may have faults that are not displayed, for the student to diagnose.
     std::uint64_t eventsDropped = 0;
-    std::string error; ///< A fatal error that stops the lab, or empty.
 
     /// Returns the node with this name, or nullptr.
     const NodeView* node(std::string_view name) const
