@@ -218,26 +218,6 @@ namespace {
 
 bool isGoDigit(char c) { return c >= '0' && c <= '9'; }
 
-/// Whether underscores stand only between digits, or between a base prefix and a digit.
-bool areUnderscoresPlaced(std::string_view text)
-{
-    char before = '^'; // '0': a digit or a prefix; '_'; '!': anything else
-    if (text.starts_with('+') || text.starts_with('-'))
-        text.remove_prefix(1);
-    const bool isHex = text.starts_with("0x") || text.starts_with("0X");
-    if (isHex) {
-        text.remove_prefix(2);
-        before = '0';
-    }
-    for (const char c : text) {
-        const bool isDigit = isGoDigit(c) || (isHex && ((c >= 'a' && c <= 'f') || (c >= 'A' && c <= 'F')));
-        if (c == '_' ? before != '0' : !isDigit && before == '_')
-            return false;
-        before = c == '_' ? '_' : isDigit ? '0' : '!';
-    }
-    return before != '_';
-}
-
 /// [+-]0x…p[+-]…, where the exponent must be there.
 bool parseHexFloat(std::string_view text, double& value)
 {
@@ -273,6 +253,25 @@ bool parseHexFloat(std::string_view text, double& value)
 }
 
 } // namespace
+
+bool areUnderscoresPlaced(std::string_view text)
+{
+    char before = '^'; // '0': a digit or a prefix; '_'; '!': anything else
+    if (text.starts_with('+') || text.starts_with('-'))
+        text.remove_prefix(1);
+    const bool isHex = text.starts_with("0x") || text.starts_with("0X");
+    if (text.size() > 1 && text[0] == '0' && std::string_view("bBoOxX").contains(text[1])) {
+        text.remove_prefix(2);
+        before = '0';
+    }
+    for (const char c : text) {
+        const bool isDigit = isGoDigit(c) || (isHex && ((c >= 'a' && c <= 'f') || (c >= 'A' && c <= 'F')));
+        if (c == '_' ? before != '0' : !isDigit && before == '_')
+            return false;
+        before = c == '_' ? '_' : isDigit ? '0' : '!';
+    }
+    return before != '_';
+}
 
 bool goParseFloat(std::string_view text, double& value)
 {

@@ -26,6 +26,9 @@ std::string goFormatE(double value);
 /// C's %.{precision}g in Go's spelling (exponent with at least two digits, +Inf, NaN).
 std::string goFormatG(double value, int precision);
 
+/// Returns true if underscores stand only between digits, or between a base prefix and a digit.
+bool areUnderscoresPlaced(std::string_view text);
+
 /// strconv.ParseFloat without underscores, hexadecimal or trailing text.
 bool goParseFloat(std::string_view text, double& value);
 

@@ -215,4 +215,27 @@ Writer& Writer::raw(std::string_view json)
     return *this;
 }
 
+void writeFreeFormJson(Writer& writer, const Value& value)
+{
+    if (const auto* object = value.object()) {
+        writer.beginObject();
+        for (const auto& [key, member] : *object)
+            writeFreeFormJson(writer.key(key), member);
+        writer.endObject();
+    } else if (const auto* list = value.array()) {
+        writer.beginArray();
+        for (const auto& item : *list)
+            writeFreeFormJson(writer, item);
+        writer.endArray();
+    } else if (const auto* text = value.string()) {
+        writer.string(*text);
+    } else if (const auto* number = value.number()) {
+        writer.number(*number);
+    } else if (const auto* flag = value.boolean()) {
+        writer.boolean(*flag);
+    } else {
+        writer.null();
+    }
+}
+
 } // namespace halab::json

@@ -116,4 +116,7 @@ private:
     bool m_needsComma = false;
 };
 
+/// Writes `value` as Go's encoding/json does.
+void writeFreeFormJson(Writer& writer, const Value& value);
+
 } // namespace halab::json

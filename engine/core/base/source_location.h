@@ -15,4 +15,10 @@ struct SourceLocation {
     auto operator<=>(const SourceLocation&) const = default;
 };
 
+/// Formats a location as "compose.yaml:12", or as "compose.yaml" if it has no line.
+inline std::string formatFileAndLine(const SourceLocation& location)
+{
+    return location.file + (location.line > 0 ? ":" + std::to_string(location.line) : std::string());
+}
+
 } // namespace halab

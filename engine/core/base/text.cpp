@@ -12,9 +12,9 @@ std::string_view trimmed(std::string_view text, std::string_view whitespace)
 
 std::string trimSpace(std::string_view text) { return std::string(trimmed(text, asciiSpace)); }
 
-std::vector<std::string> splitAt(std::string_view text, char separator)
+template <class Part> std::vector<Part> splitAt(std::string_view text, char separator)
 {
-    std::vector<std::string> out;
+    std::vector<Part> out;
     for (auto end = text.find(separator); end != std::string_view::npos; end = text.find(separator)) {
         out.emplace_back(text.substr(0, end));
         text.remove_prefix(end + 1);
@@ -22,6 +22,8 @@ std::vector<std::string> splitAt(std::string_view text, char separator)
     out.emplace_back(text);
     return out;
 }
+template std::vector<std::string> splitAt<std::string>(std::string_view, char);
+template std::vector<std::string_view> splitAt<std::string_view>(std::string_view, char);
 
 void replaceAll(std::string& text, std::string_view needle, std::string_view replacement)
 {

@@ -2,7 +2,9 @@
 
 // Small helpers for text and paths that more than one module needs.
 
+#include <charconv>
 #include <functional>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -22,7 +24,17 @@ std::string_view trimmed(std::string_view text, std::string_view whitespace = " 
 std::string trimSpace(std::string_view text);
 
 /// Splits `text` at each `separator`. Empty parts are included, so there is one more part than separators.
-std::vector<std::string> splitAt(std::string_view text, char separator);
+/// `Part` is std::string or std::string_view.
+template <class Part = std::string> std::vector<Part> splitAt(std::string_view text, char separator);
+
+/// Parses all of `text` as a decimal integer, without a plus sign or whitespace. Returns std::nullopt if it is invalid
+/// or does not fit into `Number`.
+template <class Number> std::optional<Number> parseWholeNumber(std::string_view text)
+{
+    Number number = 0;
+    const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), number);
+    return error == std::errc{} && end == text.data() + text.size() ? std::optional(number) : std::nullopt;
+}
 
 void replaceAll(std::string& text, std::string_view needle, std::string_view replacement);
 

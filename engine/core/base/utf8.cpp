@@ -25,6 +25,22 @@ DecodedRune decodeUtf8(std::string_view text)
     return {rune, size, true};
 }
 
+std::size_t countRunes(std::string_view text)
+{
+    std::size_t runes = 0;
+    for (; !text.empty(); ++runes)
+        text.remove_prefix(decodeUtf8(text).size);
+    return runes;
+}
+
+std::string_view firstRunes(std::string_view text, std::size_t count)
+{
+    std::size_t size = 0;
+    while (size < text.size() && count-- > 0)
+        size += decodeUtf8(text.substr(size)).size;
+    return text.substr(0, size);
+}
+
 void appendUtf8(std::string& out, char32_t rune)
 {
     const auto put = [&](char32_t byte) { out += static_cast<char>(static_cast<unsigned char>(byte)); };

@@ -59,6 +59,15 @@ const Node* nodeAt(const Node& root, const std::vector<std::string>& path)
     return node;
 }
 
+void forEachNode(const Node& node, const std::function<void(const Node&)>& visit)
+{
+    visit(node);
+    for (const Node& item : node.items)
+        forEachNode(item, visit);
+    for (const Member& member : node.members)
+        forEachNode(member.value, visit);
+}
+
 void removeOverriddenMembers(Node& node)
 {
     std::set<std::string> seen;

@@ -5,6 +5,7 @@
 
 #include "base/yaml.h"
 
+#include <functional>
 #include <map>
 #include <string>
 #include <string_view>
@@ -28,6 +29,9 @@ const std::vector<Node>& itemsOf(const Node* node, std::string_view key);
 
 /// Returns the node at a path of keys and list indices, or nullptr.
 const Node* nodeAt(const Node& root, const std::vector<std::string>& path);
+
+/// Calls `visit` with `node` and then with all items and values below it, in file order. Keys are not visited.
+void forEachNode(const Node& node, const std::function<void(const Node&)>& visit);
 
 /// Removes, at all levels, the members that a later key of the same name overrides. Merge keys cause these.
 void removeOverriddenMembers(Node& node);

@@ -358,11 +358,6 @@ std::string joinAbbreviated(const std::set<std::string>& names)
     return joinFirstNames({names.begin(), names.end()}, shownMax);
 }
 
-std::string formatFileAndLine(const SourceLocation& location)
-{
-    return location.file + (location.line > 0 ? ":" + std::to_string(location.line) : std::string());
-}
-
 void setFlag(lab::NodeSpec& node, const std::string& name, std::vector<std::string> values)
 {
     node.arguments = lab::withFlags(std::move(node.arguments), {{name, std::move(values)}});

@@ -31,9 +31,6 @@ std::vector<lab::NotificationEndpoint> addStandInSecrets(lab::NodeSpec& node);
 std::string joinFirstNames(std::vector<std::string> names, std::size_t namesMax);
 /// Does that with up to 20 names, for a note.
 std::string joinAbbreviated(const std::set<std::string>& names);
-/// Formats a location for a note: "compose.yaml:12".
-std::string formatFileAndLine(const SourceLocation& location);
-
 /// Replaces all values of the node's flag `name`.
 void setFlag(lab::NodeSpec& node, const std::string& name, std::vector<std::string> values);
 

@@ -39,6 +39,9 @@ struct ServerFlag {
     SourceValue value;
     /// True if the flag is written with a single dash, as in "-config.file". Only the oldest releases accept this form.
     bool hasOneDash = false;
+
+    /// Returns "--name=value", or "--name" if the value is empty.
+    std::string argument() const { return "--" + name + (value.value.empty() ? "" : "=" + value.value); }
 };
 
 /// A file at the path where the server sees it.

@@ -3,6 +3,7 @@
 
 #include "base/i18n.h"
 #include "base/unzip.h"
+#include "base/yaml_access.h"
 #include "deploy/pair_discovery.h"
 #include "deploy/paths.h"
 #include "deploy/sources/rendering.h"
@@ -49,16 +50,6 @@ void addPathCandidates(const std::string& scalar, std::vector<std::string>& out)
     }
 }
 
-/// Searches all YAML scalar values under `node` for text that could be a file path, and appends each match to `out`.
-void collectPathCandidates(const yaml::Node& node, std::vector<std::string>& out)
-{
-    addPathCandidates(node.scalar, out);
-    for (const auto& item : node.items)
-        collectPathCandidates(item, out);
-    for (const auto& member : node.members)
-        collectPathCandidates(member.value, out);
-}
-
 /// Returns the existing paths that `text`, the content of `file`, refers to. If `folder` is set, only paths inside it
 /// count.
 std::vector<std::string> findReferencedFiles(
@@ -68,7 +59,7 @@ std::vector<std::string> findReferencedFiles(
     if (file.ends_with(".yml") || file.ends_with(".yaml") || file == standardInputName) {
         const auto document = makeDocument(text, {.file = file, .line = 1, .column = 1});
         if (document.root)
-            collectPathCandidates(*document.root, words);
+            yaml::forEachNode(*document.root, [&](const yaml::Node& node) { addPathCandidates(node.scalar, words); });
     } else {
         addPathCandidates(text.substr(0, 4096), words); // a script
     }

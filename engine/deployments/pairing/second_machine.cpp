@@ -1,20 +1,9 @@
 #include "pairing/second_machine.h"
 
-#include "deploy/sources/compose/project.h"
-#include "deploy/sources/systemd/unit_files.h"
 #include "lint/server_facts.h"
 #include "pairing/pair.h"
 
 namespace halab::pairing {
-
-bool isMarkedAsSecond(const deploy::DeploymentInput& input, const deploy::DeployedServer& server)
-{
-    const auto file = input.files.find(server.location.file);
-    const std::string mark = server.syntax == deploy::ServerSyntax::Compose
-        ? std::string(deploy::compose::otherMachineKey) + ":"
-        : std::string(deploy::systemd::configurationFolderComment);
-    return file != input.files.end() && (file->second.starts_with(mark) || file->second.contains("\n" + mark));
-}
 
 std::vector<std::string> findPairedMachines(const deploy::DeploymentInput& input, const deploy::Deployment& deployment)
 {

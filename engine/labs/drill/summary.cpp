@@ -77,18 +77,13 @@ std::string describeArrivals(const DrillReport& report)
     return out + " ";
 }
 
-std::string formatDoubtLocation(const SourceLocation& location)
-{
-    return location.file + (location.line > 0 ? ":" + std::to_string(location.line) : "");
-}
-
 std::string doubtHeadline(const DrillDoubt& doubt)
 {
     if (!doubt.missingInput.empty())
         return formatText(I18n::tr("The cluster cannot be judged without %1."), {doubt.missingInput});
     return doubt.location.file.empty()
         ? I18n::tr("The cluster cannot be judged from these files.")
-        : formatText(I18n::tr("The cluster cannot be judged, because of %1."), {formatDoubtLocation(doubt.location)});
+        : formatText(I18n::tr("The cluster cannot be judged, because of %1."), {formatFileAndLine(doubt.location)});
 }
 
 /// Returns the sentences that end the headline of a partial drill, each after a space.
@@ -161,7 +156,7 @@ std::vector<std::string> describeCaveats(const DrillReport& report, std::size_t 
     for (std::size_t i = 0; i < std::min(report.doubts.size(), doubtsMax); ++i) {
         const DrillDoubt& doubt = report.doubts[i];
         const std::string text =
-            (doubt.location.file.empty() ? "" : formatDoubtLocation(doubt.location) + ": ") + doubt.text;
+            (doubt.location.file.empty() ? "" : formatFileAndLine(doubt.location) + ": ") + doubt.text;
         const auto nameOf = [](DrillPromise promise) { return std::string(keywordOf(promise)); };
         out.push_back(doubt.promises.size() == promises.size()
                 ? formatText(I18n::tr("Not judged: %1"), {text})

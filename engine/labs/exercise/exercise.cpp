@@ -61,11 +61,7 @@ bool Exercise::showsInAnyStep(bool TopologyDisplayOptions::*part) const
     return std::ranges::any_of(steps, [&](const Step& step) { return (step.picture ? *step.picture : picture).*part; });
 }
 
-const NodeSpec* Exercise::node(const std::string& name) const
-{
-    const auto found = std::ranges::find(nodes, name, &NodeSpec::name);
-    return found == nodes.end() ? nullptr : &*found;
-}
+const NodeSpec* Exercise::node(const std::string& name) const { return findNodeByName(nodes, name); }
 
 bool Exercise::isCheckOfGoal(const Check& check) const
 {

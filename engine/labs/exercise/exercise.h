@@ -16,6 +16,7 @@
 #include "exercise/storyboard.h"
 #include "exercise/translation.h"
 
+#include <algorithm>
 #include <cstdint>
 #include <map>
 #include <memory>
@@ -57,6 +58,13 @@ struct NodeSpec {
     std::vector<std::string> unreachable = {};
     bool isDerived = false; ///< True for a stand-in that withStandIns() added. It is not part of the design.
 };
+
+/// Returns the node with this name, or nullptr.
+template <class Nodes> auto* findNodeByName(Nodes& nodes, const std::string& name)
+{
+    const auto found = std::ranges::find(nodes, name, &NodeSpec::name);
+    return found == nodes.end() ? nullptr : &*found;
+}
 
 /// Nodes with the same text are localhost to each other.
 std::string localhostOf(const NodeSpec& node);

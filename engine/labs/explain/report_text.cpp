@@ -26,26 +26,15 @@ using TextLines = std::vector<std::string>;
 /// lists.
 constexpr std::size_t normalStoriesMax = 20;
 
-std::size_t codePointCount(std::string_view text)
-{
-    std::size_t out = 0;
-    for (std::size_t i = 0; i < text.size(); ++out)
-        i += decodeUtf8(text.substr(i)).size;
-    return out;
-}
-
 std::string padColumn(const std::string& text, std::size_t columns)
 {
-    return text + std::string(columns - std::min(columns, codePointCount(text)) + 2, ' ');
+    return text + std::string(columns - std::min(columns, countRunes(text)) + 2, ' ');
 }
 
 /// Shortens `text` to `columns` characters. Long errors still appear in full in the explanation.
 std::string truncateWithEllipsis(const std::string& text, std::size_t columns)
 {
-    std::size_t end = 0;
-    for (std::size_t column = 1; column < columns && end < text.size(); ++column)
-        end += decodeUtf8(std::string_view(text).substr(end)).size;
-    return codePointCount(text) <= columns ? text : text.substr(0, end) + "…";
+    return countRunes(text) <= columns ? text : std::string(firstRunes(text, columns - 1)) + "…";
 }
 
 std::string formatTargetGroup(const NotificationTarget& target)
@@ -98,8 +87,8 @@ void addTimeline(const NotificationStory& story, TextLines& lines)
     std::size_t memberWidth = 0, descriptionWidth = 0;
     static constexpr std::size_t descriptionWidthMax = 64;
     for (const auto& entry : story.timeline) {
-        memberWidth = std::max(memberWidth, codePointCount(entry.member));
-        descriptionWidth = std::max(descriptionWidth, std::min(codePointCount(entry.description), descriptionWidthMax));
+        memberWidth = std::max(memberWidth, countRunes(entry.member));
+        descriptionWidth = std::max(descriptionWidth, std::min(countRunes(entry.description), descriptionWidthMax));
     }
     std::string date;
     for (const auto& entry : story.timeline) {

@@ -13,14 +13,6 @@ namespace halab::gotemplate::formatting {
 
 namespace spec_detail {
 
-std::size_t runeCount(std::string_view text)
-{
-    std::size_t count = 0;
-    for (std::size_t i = 0; i < text.size(); i += decodeUtf8(text.substr(i)).size)
-        ++count;
-    return count;
-}
-
 std::string padding(std::size_t length, const Spec& spec) { return std::string(length, spec.zero ? '0' : ' '); }
 
 std::string integer(std::int64_t value, int base, bool upper, const Spec& spec)
@@ -202,7 +194,7 @@ bool canBackquote(std::string_view text)
 
 std::string padded(std::string text, const Spec& spec)
 {
-    const auto length = spec_detail::runeCount(text);
+    const auto length = countRunes(text);
     const auto width = static_cast<std::size_t>(spec.width.value_or(0));
     if (length >= width)
         return text;

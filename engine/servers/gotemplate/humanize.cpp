@@ -26,6 +26,22 @@ std::string formatWithSmallSiPrefix(double v, const std::string& unit)
     return formatFourDigits(v) + prefix + unit;
 }
 
+Result<double> toFloat(const Value& value)
+{
+    if (const auto* number = value.as<double>())
+        return *number;
+    if (const auto* integer = value.as<std::int64_t>())
+        return static_cast<double>(*integer);
+    const auto* text = value.as<std::string>();
+    if (text == nullptr)
+        return fail(ErrorKind::InvalidInput,
+            "can't convert " + (value.isNil() ? std::string("<nil>") : value.typeName()) + " to float");
+    double number = 0;
+    if (goParseFloat(*text, number))
+        return number;
+    return fail(ErrorKind::InvalidInput, "strconv.ParseFloat: parsing " + goQuote(*text) + ": invalid syntax");
+}
+
 std::string humanizeDuration(double v)
 {
     if (!std::isfinite(v))

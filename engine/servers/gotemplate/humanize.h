@@ -3,11 +3,14 @@
 // Human-readable number formatting for Prometheus and Alertmanager templates. Source: prometheus/common
 // helpers/templates.
 
-#include <cstdint>
+#include "gotemplate/value.h"
+
 #include <string>
 
 namespace halab::gotemplate {
 
+/// Converts a number, or a string that holds one.
+Result<double> toFloat(const Value& value);
 /// Formats `v` seconds, for example as `1d 2h 3m 4s`, `1.005s` or `12ms`.
 std::string humanizeDuration(double v);
 /// Formats a value below one with four significant digits and an SI prefix from m to y: `12m`.

@@ -1,5 +1,6 @@
 #include "base/gotext.h"
 #include "base/runes.h"
+#include "base/text.h"
 #include "gotemplate/fallback_function.h"
 #include "gotemplate/parser.h"
 
@@ -44,14 +45,8 @@ bool isConstant(NodeType type)
 
 std::vector<std::string> splitFields(const std::string& text)
 {
-    std::vector<std::string> fields;
-    std::size_t begin = 0;
-    while (begin <= text.size()) {
-        const auto end = std::min(text.find('.', begin), text.size());
-        if (end > begin)
-            fields.push_back(text.substr(begin, end - begin));
-        begin = end + 1;
-    }
+    auto fields = splitAt(text, '.');
+    std::erase(fields, "");
     return fields;
 }
 
@@ -63,27 +58,6 @@ struct Integer {
     enum Kind { None, Signed, Unsigned } kind = None;
     std::int64_t value = 0;
 };
-
-/// Underscores stand between digits, or behind a prefix.
-bool underscoresAreFine(std::string_view text)
-{
-    if (!text.empty() && (text[0] == '+' || text[0] == '-'))
-        text.remove_prefix(1);
-    char before = '^';
-    bool hex = false;
-    if (text.size() > 1 && text[0] == '0' && std::string_view("bBoOxX").find(text[1]) != std::string_view::npos) {
-        hex = text[1] == 'x' || text[1] == 'X';
-        before = '0';
-        text.remove_prefix(2);
-    }
-    for (const char c : text) {
-        const bool digit = (c >= '0' && c <= '9') || (hex && std::isxdigit(static_cast<unsigned char>(c)) != 0);
-        if ((c == '_' && before != '0') || (!digit && c != '_' && before == '_'))
-            return false;
-        before = digit ? '0' : c == '_' ? '_' : '!';
-    }
-    return before != '_';
-}
 
 /// How many digits of a base stand behind an escape's letter; what they say must be a rune, or a byte.
 bool numericEscape(std::string_view digits, std::size_t count, int base, std::uint32_t limit)
@@ -120,7 +94,7 @@ bool escapesAreFine(std::string_view literal)
 Integer integer(const std::string& written)
 {
     std::string text = written;
-    if (text.find('_') != std::string::npos && !underscoresAreFine(text))
+    if (text.find('_') != std::string::npos && !areUnderscoresPlaced(text))
         return {};
     std::erase(text, '_');
     const bool negative = text[0] == '-';
@@ -146,7 +120,7 @@ Integer integer(const std::string& written)
 bool floating(const std::string& written, double& value)
 {
     std::string text = written;
-    if (text.find('_') != std::string::npos && !underscoresAreFine(text))
+    if (text.find('_') != std::string::npos && !areUnderscoresPlaced(text))
         return false;
     std::erase(text, '_');
     if (text.find_first_of("xX") == std::string::npos)

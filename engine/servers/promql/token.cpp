@@ -34,14 +34,6 @@ constexpr std::array<Spelled, 15> signs{{
 
 bool between(Token token, Token first, Token last) { return first <= token && token <= last; }
 
-std::string_view firstRunes(std::string_view text, int count)
-{
-    std::size_t size = 0;
-    while (size < text.size() && count-- > 0)
-        size += decodeUtf8(text.substr(size)).size;
-    return text.substr(0, size);
-}
-
 std::string_view kindName(Token token)
 {
     switch (token) {

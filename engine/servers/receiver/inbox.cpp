@@ -10,30 +10,6 @@ namespace halab::receiver {
 
 namespace {
 
-void writeValue(json::Writer& writer, const json::Value& value)
-{
-    if (const auto* text = value.string())
-        writer.string(*text);
-    else if (const auto* number = value.number())
-        writer.number(*number);
-    else if (const auto* boolean = value.boolean())
-        writer.boolean(*boolean);
-    else if (const auto* array = value.array()) {
-        writer.beginArray();
-        for (const auto& item : *array)
-            writeValue(writer, item);
-        writer.endArray();
-    } else if (const auto* object = value.object()) {
-        writer.beginObject();
-        for (const auto& [key, member] : *object) {
-            writer.key(key);
-            writeValue(writer, member);
-        }
-        writer.endObject();
-    } else
-        writer.null();
-}
-
 /// The names and instances of several alerts.
 struct AlertNames {
     std::set<std::string> names, instances;
@@ -75,7 +51,7 @@ Notification readNotification(std::string_view body)
     if (message["alerts"].size() > 0)
         notification.labels = model::labelsFromJson(message["alerts"].at(0)["labels"]).toString();
     json::Writer writer;
-    writeValue(writer, message["alerts"]);
+    json::writeFreeFormJson(writer, message["alerts"]);
     notification.alerts = writer.take();
     return notification;
 }

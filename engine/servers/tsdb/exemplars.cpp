@@ -8,14 +8,6 @@ namespace halab::tsdb {
 
 namespace {
 
-std::size_t countRunes(std::string_view text)
-{
-    std::size_t runes = 0;
-    for (; !text.empty(); ++runes)
-        text.remove_prefix(decodeUtf8(text).size);
-    return runes;
-}
-
 bool isSame(const Exemplar& a, const Exemplar& b)
 {
     return a.labels == b.labels && a.v == b.v && ((!a.hasTimestamp && !b.hasTimestamp) || a.t == b.t);

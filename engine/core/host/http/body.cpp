@@ -1,5 +1,7 @@
 #include "host/http/body.h"
 
+#include "base/runes.h"
+
 #include <algorithm>
 #include <utility>
 
@@ -12,15 +14,6 @@ constexpr std::size_t sizeDigitsMax = 16;
 constexpr std::size_t trailerBytesMax = 4096;
 
 bool isSpace(char c) { return c == ' ' || c == '\t' || c == '\r' || c == '\n'; }
-
-/// Returns the value of a hexadecimal digit, or -1.
-int hexValue(char c)
-{
-    if (c >= '0' && c <= '9')
-        return c - '0';
-    c = static_cast<char>(c | 0x20);
-    return c >= 'a' && c <= 'f' ? c - 'a' + 10 : -1;
-}
 
 } // namespace
 
@@ -108,12 +101,12 @@ ParseProgress BodyReader::readChunkSize(std::string_view& rest)
     line = line.substr(0, line.find(';')); // ignore chunk extensions
     m_remainingBytes = 0;
     for (std::size_t i = 0; i < line.size(); ++i) {
-        const int value = hexValue(line[i]);
-        if (value < 0)
+        const unsigned value = digitValue(static_cast<unsigned char>(line[i]));
+        if (value >= 16)
             return failWith("invalid byte in chunk length");
         if (i == sizeDigitsMax)
             return failWith("http chunk length too large");
-        m_remainingBytes = m_remainingBytes << 4U | static_cast<unsigned>(value);
+        m_remainingBytes = m_remainingBytes << 4U | value;
     }
     return ParseProgress::Complete;
 }

@@ -11,16 +11,9 @@ namespace {
 
 std::vector<std::string_view> pathSegments(std::string_view path)
 {
-    std::vector<std::string_view> out;
     if (path.starts_with('/'))
         path.remove_prefix(1);
-    while (true) {
-        const auto slash = path.find('/');
-        out.push_back(path.substr(0, slash));
-        if (slash == std::string_view::npos)
-            return out;
-        path.remove_prefix(slash + 1);
-    }
+    return splitAt<std::string_view>(path, '/');
 }
 
 /// Fixed segments go before parameters, parameters before a rest.

@@ -1,5 +1,7 @@
 #include "host/simulated/disk.h"
 
+#include "base/text.h"
+
 #include <algorithm>
 #include <vector>
 
@@ -32,13 +34,7 @@ std::string canonicalPath(const std::string& path)
             parts.push_back(part);
         from = slash + 1;
     }
-    std::string out;
-    for (const auto part : parts) {
-        if (!out.empty())
-            out += '/';
-        out += part;
-    }
-    return out;
+    return joined(parts, "/");
 }
 
 MemoryDisk::File MemoryDisk::File::syncedWith(std::string_view content)

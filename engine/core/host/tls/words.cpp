@@ -19,17 +19,6 @@ namespace halab::tls {
 
 namespace {
 
-std::vector<std::string_view> labelsOf(std::string_view name)
-{
-    std::vector<std::string_view> out;
-    for (std::size_t from = 0; from <= name.size();) {
-        const auto dot = std::min(name.find('.', from), name.size());
-        out.push_back(name.substr(from, dot - from));
-        from = dot + 1;
-    }
-    return out;
-}
-
 /// "*" stands for one whole label, the first one.
 bool matchesName(std::string pattern, std::string host)
 {
@@ -37,7 +26,7 @@ bool matchesName(std::string pattern, std::string host)
     host = lowerAscii(std::move(host));
     if (host.ends_with('.'))
         host.pop_back();
-    const auto wanted = labelsOf(pattern), given = labelsOf(host);
+    const auto wanted = splitAt(pattern, '.'), given = splitAt(host, '.');
     if (host.empty() || wanted.size() != given.size())
         return false;
     for (std::size_t i = 0; i < wanted.size(); ++i)

@@ -2,6 +2,7 @@
 
 #include "base/base64.h"
 #include "host/aside.h"
+#include "host/outbound/client.h"
 #include "host/web/bcrypt.h"
 
 #include <algorithm>
@@ -40,27 +41,13 @@ std::optional<std::pair<std::string, std::string>> basicAuth(const http::Request
     return std::pair{pair->substr(0, colon), pair->substr(colon + 1)};
 }
 
-/// net/textproto's spelling: "X-Xss-Protection".
-std::string canonicalName(std::string name)
-{
-    bool first = true;
-    for (auto& c : name) {
-        if (first && c >= 'a' && c <= 'z')
-            c = static_cast<char>(c - 32);
-        else if (!first && c >= 'A' && c <= 'Z')
-            c = static_cast<char>(c + 32);
-        first = c == '-';
-    }
-    return name;
-}
-
 /// The configured fields below what a handler sets itself, all in the order of Go's map: by name.
 void addHeaders(http::Response& response, const std::vector<std::pair<std::string, std::string>>& configured)
 {
     auto fields = response.headers.all();
     for (const auto& [name, value] : configured)
         if (!response.headers.find(name))
-            fields.emplace_back(canonicalName(name), value);
+            fields.emplace_back(outbound::canonicalHeader(name), value);
     std::stable_sort(fields.begin(), fields.end(), [](const auto& a, const auto& b) { return a.first < b.first; });
     http::Headers sorted;
     for (auto& [name, value] : fields)

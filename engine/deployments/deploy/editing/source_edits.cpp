@@ -12,11 +12,6 @@ namespace halab::deploy {
 
 namespace {
 
-std::string argumentOf(const ServerFlag& flag)
-{
-    return "--" + flag.name + (flag.value.value.empty() ? "" : "=" + flag.value.value);
-}
-
 /// A flag as it stands in a line of a file.
 struct WrittenFlag {
     std::string* file;
@@ -161,7 +156,7 @@ std::optional<std::string> replaceDocument(
 bool hasArgument(const DeployedServer& server, const std::string& argument)
 {
     return std::ranges::any_of(server.flags,
-        [&](const ServerFlag& flag) { return argumentOf(flag) == argument || argumentOf(flag) + "=" == argument; });
+        [&](const ServerFlag& flag) { return flag.argument() == argument || flag.argument() + "=" == argument; });
 }
 
 bool addArgument(edit::FileTexts& texts, const DeployedServer& server, const std::string& argument)
@@ -205,7 +200,7 @@ bool replaceArgument(edit::FileTexts& texts, const ServerFlag& flag, const std::
 
 bool removeArgument(edit::FileTexts& texts, const DeployedServer& server, const std::string& argument)
 {
-    const auto flag = std::ranges::find(server.flags, argument, argumentOf);
+    const auto flag = std::ranges::find(server.flags, argument, &ServerFlag::argument);
     auto written = flag == server.flags.end() ? std::nullopt : findWrittenFlag(texts, *flag);
     if (!written)
         return false;

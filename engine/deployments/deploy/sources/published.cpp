@@ -1,10 +1,9 @@
 // Parses Docker's short syntax for published ports and volumes.
 
+#include "base/text.h"
 #include "deploy/sources/container.h"
 
 #include <algorithm>
-#include <charconv>
-#include <limits>
 #include <utility>
 
 namespace halab::deploy {
@@ -19,14 +18,7 @@ struct PublishedRange {
 };
 
 /// Returns the port number, or 0 if `text` is not a valid port.
-int parsePortNumber(std::string_view text)
-{
-    int port = 0;
-    const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), port);
-    const bool isPort = error == std::errc{} && end == text.data() + text.size() && port > 0 &&
-        port <= std::numeric_limits<std::uint16_t>::max();
-    return isPort ? port : 0;
-}
+int parsePortNumber(std::string_view text) { return parseWholeNumber<std::uint16_t>(text).value_or(0); }
 
 PublishedRange parsePortRange(std::string_view text)
 {

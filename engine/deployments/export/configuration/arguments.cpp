@@ -96,11 +96,6 @@ bool isOperatorDetail(const ServerGroup& group, const deploy::DeployedServer& se
         (flag.name == "web.enable-lifecycle" || flag.name.starts_with("cluster."));
 }
 
-std::string formatFlag(const deploy::ServerFlag& flag)
-{
-    return "--" + flag.name + (flag.value.value.empty() ? "" : "=" + flag.value.value);
-}
-
 /// Returns why the flag `name`, which `rule` matches, is left out of the export, or an empty string. A flag that HA Lab
 /// does not know has worked on the user's server, so the images are assumed to have it.
 std::string flagOmissionReason(const FlagRule& rule, const std::string& name, const ExportRelease& release)
@@ -196,7 +191,7 @@ void planArguments(
             if (flag.name == "like" || isSuperseded || isOperatorDetail(group, *member.server, flag))
                 continue; // --like means nothing to a real program
             const FlagRule rule = findFlagRule(group.kind, flag.name);
-            const std::string text = formatFlag(flag);
+            const std::string text = flag.argument();
             if (rule.action == FlagRule::Action::DropIfLab && isLab)
                 hasTimings = true;
             else if (const std::string reason = flagOmissionReason(rule, flag.name, group.release); !reason.empty())

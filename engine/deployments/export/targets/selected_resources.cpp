@@ -161,17 +161,6 @@ deploy::AnnotatedLines renderSelectedSpec(
     return lines;
 }
 
-/// Adds the names in all references of the form {name: …, key: …}.
-void collectReferencedNames(const yaml::Node& node, std::set<std::string>& out)
-{
-    if (yaml::memberOf(&node, "key") != nullptr && !memberText(&node, "name").empty())
-        out.insert(memberText(&node, "name"));
-    for (const yaml::Node& item : node.items)
-        collectReferencedNames(item, out);
-    for (const yaml::Member& member : node.members)
-        collectReferencedNames(member.value, out);
-}
-
 void addSelectedManifest(ExportPlan& plan, const deploy::PlatformSettings& input,
     const deploy::SelectedResource& resource, KeptSelection& out)
 {
@@ -184,8 +173,12 @@ void addSelectedManifest(ExportPlan& plan, const deploy::PlatformSettings& input
     if (nameSpace != plan.platform.nameSpace)
         out.namespaces.insert(nameSpace);
     std::set<std::string> references;
+    const auto collectReference = [&](const yaml::Node& node) { // of the form {name: …, key: …}
+        if (yaml::memberOf(&node, "key") != nullptr && !memberText(&node, "name").empty())
+            references.insert(memberText(&node, "name"));
+    };
     if (resource.kind != "PrometheusRule")
-        collectReferencedNames(*yaml::memberOf(resource.root.get(), "spec"), references);
+        yaml::forEachNode(*yaml::memberOf(resource.root.get(), "spec"), collectReference);
     for (const std::string& name : references)
         out.monitorsByReference[nameSpace + "/" + name].insert(resource.name);
     yaml::Node head = yaml::parseResolvedYaml("{apiVersion: monitoring.coreos.com/" +

@@ -1,6 +1,7 @@
 #include "lint/files/file_rejections.h"
 
 #include "base/regex.h"
+#include "base/yaml_access.h"
 #include "base/yaml_writer.h"
 #include "deploy/placeholders.h"
 #include "deploy/setups.h"
@@ -224,15 +225,13 @@ private:
         return text;
     }
 
-    /// Reports the unknown functions of all inline templates below `node` of an Alertmanager's configuration.
-    void reportNewFunctionsBelow(const yaml::Node& node)
+    /// Reports the unknown functions of all inline templates below `root` of an Alertmanager's configuration.
+    void reportNewFunctionsBelow(const yaml::Node& root)
     {
-        if (node.scalar.find("{{") != std::string::npos)
-            reportNewFunctions(node.scalar, deploy::locationOf(node, m_document.location.file));
-        for (const yaml::Node& item : node.items)
-            reportNewFunctionsBelow(item);
-        for (const yaml::Member& member : node.members)
-            reportNewFunctionsBelow(member.value);
+        yaml::forEachNode(root, [&](const yaml::Node& node) {
+            if (node.scalar.find("{{") != std::string::npos)
+                reportNewFunctions(node.scalar, deploy::locationOf(node, m_document.location.file));
+        });
     }
 
     void validateTemplate()

@@ -25,18 +25,6 @@ namespace {
 
 using deploy::DeployedServer;
 
-/// Returns true if the file that starts `server` says that it is the second machine of a pair. Such a machine runs
-/// only what its files start.
-bool isOnSecondMachine(const DeploymentView& view, const DeployedServer& server)
-{
-    const auto file = view.input().files.find(server.location.file);
-    const std::string_view mark = server.syntax == deploy::ServerSyntax::Compose
-        ? std::string_view(deploy::compose::otherMachineKey)
-        : deploy::systemd::configurationFolderComment;
-    return file != view.input().files.end() &&
-        (file->second.starts_with(mark) || file->second.find("\n" + std::string(mark)) != std::string::npos);
-}
-
 /// Returns the replica of `server` that has the same configuration file on another machine, or nullptr.
 const DeployedServer* findRemoteReplica(const DeploymentView& view, const DeployedServer& server)
 {
@@ -85,8 +73,8 @@ public:
         : m_view(view)
         , m_server(server)
         , m_replica(replica)
-        , m_isSecond(isOnSecondMachine(view, server))
-        , m_isReplicaSecond(isOnSecondMachine(view, replica))
+        , m_isSecond(isMarkedAsSecond(view.input(), server))
+        , m_isReplicaSecond(isMarkedAsSecond(view.input(), replica))
     {
         if (m_isSecond && m_server.syntax != deploy::ServerSyntax::Compose)
             findOtherUnits();
@@ -210,6 +198,15 @@ std::vector<OneSidedAddress> findOneSidedAddresses(const DeploymentView& view, c
         if (const auto reason = comparison.findObstacle(address))
             out.push_back({.reason = *reason, .address = address, .reaching = replica, .failing = &server});
     return out;
+}
+
+bool isMarkedAsSecond(const deploy::DeploymentInput& input, const deploy::DeployedServer& server)
+{
+    const auto file = input.files.find(server.location.file);
+    const std::string mark = server.syntax == deploy::ServerSyntax::Compose
+        ? std::string(deploy::compose::otherMachineKey) + ":"
+        : std::string(deploy::systemd::configurationFolderComment);
+    return file != input.files.end() && (file->second.starts_with(mark) || file->second.contains("\n" + mark));
 }
 
 } // namespace halab::lint

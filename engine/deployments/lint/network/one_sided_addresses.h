@@ -25,4 +25,8 @@ struct OneSidedAddress {
 /// Returns the targets or receivers of `server` that it does not reach, although a replica does.
 std::vector<OneSidedAddress> findOneSidedAddresses(const DeploymentView& view, const deploy::DeployedServer& server);
 
+/// Returns true if the file that starts `server` says that it is the second machine of a pair. Such a machine runs
+/// only what its files start.
+bool isMarkedAsSecond(const deploy::DeploymentInput& input, const deploy::DeployedServer& server);
+
 } // namespace halab::lint

@@ -5,6 +5,7 @@
 #include "base/regex.h"
 #include "base/text.h"
 #include "base/url.h"
+#include "base/yaml_access.h"
 #include "deploy/setups.h"
 #include "lint/rule_table.h"
 #include "lint/server_facts.h"
@@ -30,15 +31,13 @@ std::set<std::string> findTemplateNames(std::string_view text, const std::string
     return out;
 }
 
-void collectTemplateUses(const yaml::Node& node, const std::string& file, std::vector<deploy::SourceValue>& out)
+void collectTemplateUses(const yaml::Node& root, const std::string& file, std::vector<deploy::SourceValue>& out)
 {
-    for (const std::string& name : findTemplateNames(node.scalar, "template"))
-        if (!findTemplateNames(node.scalar, "define").contains(name))
-            out.push_back({.value = name, .location = deploy::locationOf(node, file)});
-    for (const yaml::Node& item : node.items)
-        collectTemplateUses(item, file, out);
-    for (const yaml::Member& member : node.members)
-        collectTemplateUses(member.value, file, out);
+    yaml::forEachNode(root, [&](const yaml::Node& node) {
+        for (const std::string& name : findTemplateNames(node.scalar, "template"))
+            if (!findTemplateNames(node.scalar, "define").contains(name))
+                out.push_back({.value = name, .location = deploy::locationOf(node, file)});
+    });
 }
 
 void checkTemplateUndefined(const DeploymentView& view, RuleReporter& report)

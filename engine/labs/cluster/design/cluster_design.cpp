@@ -208,11 +208,7 @@ public:
     Result<std::string> editSite() { return applySiteEdit(m_design.site, m_design.nodes, m_change); }
 
 private:
-    NodeSpec* nodeNamed(const std::string& name)
-    {
-        const auto found = std::ranges::find(m_design.nodes, name, &NodeSpec::name);
-        return found == m_design.nodes.end() ? nullptr : &*found;
-    }
+    NodeSpec* nodeNamed(const std::string& name) { return findNodeByName(m_design.nodes, name); }
 
     static Result<std::string> unknownNode(const std::string& name)
     {

@@ -9,22 +9,12 @@
 
 namespace halab::lab {
 
-namespace {
-
-template <class Nodes> auto* findSpec(Nodes& nodes, const std::string& name)
-{
-    const auto found = std::ranges::find(nodes, name, &NodeSpec::name);
-    return found == nodes.end() ? nullptr : &*found;
-}
-
-} // namespace
-
 DesignChange::DesignChange(ClusterDesign before, ClusterDesign after)
     : m_before(std::move(before))
     , m_after(std::move(after))
 {
     for (NodeSpec& node : m_before.nodes) {
-        auto* other = findSpec(m_after.nodes, node.name);
+        auto* other = findNodeByName(m_after.nodes, node.name);
         if (!other)
             continue;
         std::erase_if(node.files, [&](const auto& file) {
@@ -38,11 +28,11 @@ DesignChange::DesignChange(ClusterDesign before, ClusterDesign after)
 ClusterDesign DesignChange::applyTo(ClusterDesign current) const
 {
     std::erase_if(current.nodes, [&](const NodeSpec& node) {
-        return findSpec(m_before.nodes, node.name) && !findSpec(m_after.nodes, node.name);
+        return findNodeByName(m_before.nodes, node.name) && !findNodeByName(m_after.nodes, node.name);
     });
     for (const NodeSpec& after : m_after.nodes) {
-        const auto* before = findSpec(m_before.nodes, after.name);
-        auto* node = findSpec(current.nodes, after.name);
+        const auto* before = findNodeByName(m_before.nodes, after.name);
+        auto* node = findNodeByName(current.nodes, after.name);
         if (!before && !node)
             current.nodes.push_back(after);
         if (!before || !node)
@@ -76,7 +66,7 @@ std::set<std::string> findNodesToRestart(const std::vector<NodeSpec>& before, co
     const auto oldGroups = peerGroupsOf(before), newGroups = peerGroupsOf(after);
     std::set<std::string> out;
     for (const NodeSpec& node : after) {
-        const auto* old = findSpec(before, node.name);
+        const auto* old = findNodeByName(before, node.name);
         if (!old)
             continue;
         // Members learn of an added or removed node by gossip. But they keep reconnecting to a running former peer.

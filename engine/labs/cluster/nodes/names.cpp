@@ -1,12 +1,12 @@
 #include "cluster/nodes/names.h"
 
+#include "base/text.h"
 #include "base/url.h"
 #include "cluster/nodes/kinds.h"
 #include "host/address.h"
 
 #include <algorithm>
 #include <cctype>
-#include <charconv>
 #include <optional>
 
 namespace halab::lab {
@@ -23,9 +23,8 @@ std::unexpected<Error> invalidAliasError(const std::string& name)
 
 std::optional<std::uint16_t> parsePortNumber(std::string_view text)
 {
-    std::uint16_t port = 0;
-    const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), port);
-    return error == std::errc{} && end == text.data() + text.size() && port > 0 ? std::optional(port) : std::nullopt;
+    const auto port = parseWholeNumber<std::uint16_t>(text);
+    return port && *port > 0 ? port : std::nullopt;
 }
 
 bool isHostName(std::string_view name)

@@ -11,16 +11,6 @@
 
 namespace halab::lab {
 
-namespace {
-
-template <class Nodes> auto* findNodeByName(Nodes& nodes, const std::string& name)
-{
-    const auto found = std::ranges::find(nodes, name, &NodeSpec::name);
-    return found == nodes.end() ? nullptr : &*found;
-}
-
-} // namespace
-
 ClusterEditor::ClusterEditor(World& world, Exercise& exercise, Fleet& fleet, SessionView& view,
     const SessionOptions& options, CommandRunner runCommand)
     : m_world(world)

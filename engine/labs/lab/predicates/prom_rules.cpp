@@ -3,6 +3,7 @@
 
 #include "base/text.h"
 #include "base/url.h"
+#include "base/yaml_access.h"
 #include "exercise/documents.h"
 #include "lab/predicates/api_responses.h"
 #include "lab/predicates/per_node_predicate.h"
@@ -25,15 +26,13 @@ void collectSelectors(const promql::Expr& expr, std::set<std::string>& out)
 
 /// Collects the selectors of each `expr` in a rule file. Skips expressions that do not parse, which Prometheus rejects
 /// anyway.
-void collectSelectors(const yaml::Node& node, std::set<std::string>& out)
+void collectSelectors(const yaml::Node& root, std::set<std::string>& out)
 {
-    const auto* exprNode = node.find("expr");
-    if (const auto expr = exprNode ? promql::parseOfAnyRelease(exprNode->scalar) : nullptr)
-        collectSelectors(*expr, out);
-    for (const auto& item : node.items)
-        collectSelectors(item, out);
-    for (const auto& member : node.members)
-        collectSelectors(member.value, out);
+    yaml::forEachNode(root, [&](const yaml::Node& node) {
+        const auto* exprNode = node.find("expr");
+        if (const auto expr = exprNode ? promql::parseOfAnyRelease(exprNode->scalar) : nullptr)
+            collectSelectors(*expr, out);
+    });
 }
 
 class PromRulesPredicate final : public PerNodePredicate {

@@ -1,10 +1,10 @@
 #include "lab/recording/lines.h"
 
+#include "base/text.h"
 #include "lab/recording/fields.h"
 
 #include <algorithm>
 #include <array>
-#include <charconv>
 
 namespace halab::lab::recording_lines {
 
@@ -34,16 +34,6 @@ std::optional<Value> valueOfName(std::string_view name, const std::array<Word<Va
 {
     const auto found = std::ranges::find(names, name, &Word<Value>::second);
     return found == names.end() ? std::nullopt : std::optional(found->first);
-}
-
-/// Parses a decimal integer, or returns std::nullopt. 64-bit values are stored as strings because JSON numbers would
-/// lose precision.
-template <class Number> std::optional<Number> parseExactInteger(const std::string& text)
-{
-    Number out = 0;
-    const auto* end = text.data() + text.size();
-    const auto [at, error] = std::from_chars(text.data(), end, out);
-    return error == std::errc{} && at == end && !text.empty() ? std::optional(out) : std::nullopt;
 }
 
 std::string finishLine(json::Writer& out) { return out.endObject().take() + "\n"; }
@@ -354,8 +344,8 @@ Result<RecordedLab> readHeader(const json::Value& line)
         .earlierAttempts = {.hintCount = fields.smallInteger("earlier_hints"),
             .hasSeenCause = fields.flag("has_seen_cause")},
         .files = {}};
-    const auto seed = parseExactInteger<std::uint64_t>(fields.text("seed"));
-    const auto started = parseExactInteger<std::int64_t>(fields.text("started"));
+    const auto seed = parseWholeNumber<std::uint64_t>(fields.text("seed"));
+    const auto started = parseWholeNumber<std::int64_t>(fields.text("started"));
     const auto isIdCharacter = [](char c) { return (c >= 'a' && c <= 'z') || (c >= '0' && c <= '9') || c == '-'; };
     // the id is also used as a folder name
     const bool isValidId = !out.id.empty() && std::ranges::all_of(out.id, isIdCharacter);

@@ -1,5 +1,7 @@
 #include "lab/recording/text_delta.h"
 
+#include "base/text.h"
+
 #include <algorithm>
 #include <string_view>
 
@@ -8,18 +10,6 @@ namespace halab::lab {
 namespace {
 
 constexpr std::size_t patchedBytesMax = 16UL * 1024 * 1024;
-
-/// Splits `text` at line breaks. Always returns one more element than there are breaks.
-std::vector<std::string_view> splitAtNewlines(std::string_view text)
-{
-    std::vector<std::string_view> out;
-    for (auto end = text.find('\n'); end != std::string_view::npos; end = text.find('\n')) {
-        out.push_back(text.substr(0, end));
-        text.remove_prefix(end + 1);
-    }
-    out.push_back(text);
-    return out;
-}
 
 /// Returns the index of `line` near `position`, or lines.size() if it is not found there.
 std::size_t findLineNear(const std::vector<std::string_view>& lines, std::size_t position, std::string_view line)
@@ -41,10 +31,10 @@ std::size_t findLineNear(const std::vector<std::string_view>& lines, std::size_t
 
 TextDelta computeTextDelta(const std::string& before, const std::string& after)
 {
-    const auto oldLines = splitAtNewlines(before);
+    const auto oldLines = splitAt<std::string_view>(before, '\n');
     TextDelta out;
     std::size_t position = 0;
-    for (const auto line : splitAtNewlines(after)) {
+    for (const auto line : splitAt<std::string_view>(after, '\n')) {
         const auto found = findLineNear(oldLines, position, line);
         auto* copiedRange = out.empty() ? nullptr : std::get_if<0>(&out.back());
         auto* newLines = out.empty() ? nullptr : std::get_if<1>(&out.back());
@@ -67,7 +57,7 @@ TextDelta computeTextDelta(const std::string& before, const std::string& after)
 
 bool applyTextDelta(const std::string& before, const TextDelta& change, std::string& out)
 {
-    const auto oldLines = splitAtNewlines(before);
+    const auto oldLines = splitAt<std::string_view>(before, '\n');
     out.clear();
     bool isFirst = true;
     const auto add = [&](std::string_view text) {

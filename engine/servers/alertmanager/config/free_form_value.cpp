@@ -76,29 +76,6 @@ json::Value parseFreeFormValue(const yaml::Node& node)
     return json::Value(json::Value::Object(sorted.begin(), sorted.end()));
 }
 
-void writeFreeFormJson(json::Writer& writer, const json::Value& value)
-{
-    if (const auto* object = value.object()) {
-        writer.beginObject();
-        for (const auto& [key, member] : *object)
-            writeFreeFormJson(writer.key(key), member);
-        writer.endObject();
-    } else if (const auto* list = value.array()) {
-        writer.beginArray();
-        for (const auto& item : *list)
-            writeFreeFormJson(writer, item);
-        writer.endArray();
-    } else if (const auto* text = value.string()) {
-        writer.string(*text);
-    } else if (const auto* number = value.number()) {
-        writer.number(*number);
-    } else if (const auto* flag = value.boolean()) {
-        writer.boolean(*flag);
-    } else {
-        writer.null();
-    }
-}
-
 void appendFreeFormYaml(std::string& out, const json::Value& value, int indent)
 {
     if (const auto* object = value.object()) {

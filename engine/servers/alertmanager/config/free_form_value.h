@@ -14,9 +14,6 @@ namespace halab::alertmanager {
 /// Converts `node` to JSON with YAML's implicit types: `5` is a number, `yes` is true. Keys are always strings.
 json::Value parseFreeFormValue(const yaml::Node& node);
 
-/// Writes `value` as Go's encoding/json does.
-void writeFreeFormJson(json::Writer& writer, const json::Value& value);
-
 /// Appends `value` as YAML, with a final newline. `out` must end with a "key:" that starts in column `indent`.
 void appendFreeFormYaml(std::string& out, const json::Value& value, int indent);
 

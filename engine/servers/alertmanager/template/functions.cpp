@@ -116,20 +116,10 @@ Result<Value> since(const ValueList& arguments, Time now)
 
 Result<Value> humanizeDuration(const ValueList& arguments)
 {
-    const auto& value = arguments[0];
-    double seconds = 0;
-    if (const auto* number = value.as<double>())
-        seconds = *number;
-    else if (value.type() == &gotemplate::types::duration)
-        seconds = static_cast<double>(*value.as<std::int64_t>()) / 1e9;
-    else if (const auto* whole = value.as<std::int64_t>())
-        seconds = static_cast<double>(*whole);
-    else if (const auto* written = value.as<std::string>(); !written)
-        return fail(ErrorKind::InvalidInput,
-            "can't convert " + (value.isNil() ? std::string("<nil>") : value.typeName()) + " to float");
-    else if (!goParseFloat(*written, seconds))
-        return fail(ErrorKind::InvalidInput, "strconv.ParseFloat: parsing " + goQuote(*written) + ": invalid syntax");
-    return Value(gotemplate::humanizeDuration(seconds));
+    const auto number = gotemplate::toFloat(arguments[0]);
+    HALAB_TRY(number);
+    const bool isInNanoseconds = arguments[0].type() == &gotemplate::types::duration;
+    return Value(gotemplate::humanizeDuration(isInNanoseconds ? *number / 1e9 : *number));
 }
 
 Result<Value> toJson(const ValueList& arguments)

@@ -3,12 +3,12 @@
 #include "base/durations.h"
 #include "base/golayout.h"
 #include "base/gotext.h"
+#include "base/text.h"
 #include "host/http/form.h"
 #include "prometheus/api/answer.h"
 
 #include <algorithm>
 #include <array>
-#include <charconv>
 #include <cmath>
 #include <limits>
 
@@ -122,9 +122,7 @@ std::optional<long long> goInteger(std::string_view text)
 {
     if (text.starts_with('+') && !text.starts_with("+-"))
         text.remove_prefix(1);
-    long long number = 0;
-    const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), number);
-    return error == std::errc{} && end == text.data() + text.size() ? std::optional(number) : std::nullopt;
+    return parseWholeNumber<long long>(text);
 }
 
 std::optional<bool> parseGoBoolean(std::string_view text)

@@ -2,9 +2,9 @@
 
 #include "base/compression.h"
 #include "base/golayout.h"
+#include "base/text.h"
 
 #include <algorithm>
-#include <charconv>
 
 namespace halab::prometheus {
 
@@ -14,13 +14,6 @@ constexpr std::size_t errorBodyBytesMax = 1024;
 constexpr std::size_t writeResponseBytesMax = 1024 * 1024;
 /// A longer Retry-After is capped to this.
 constexpr long long retryAfterSecondsMax = 24LL * 3600;
-
-std::optional<long long> parseHeaderInteger(const std::string& text)
-{
-    long long number = 0;
-    const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), number);
-    return error == std::errc{} && end == text.data() + text.size() ? std::optional(number) : std::nullopt;
-}
 
 /// Parses a date such as "Sun, 06 Nov 1994 08:49:37 GMT" into Unix seconds. Returns std::nullopt if it is invalid.
 std::optional<std::int64_t> parseHttpDate(const std::string& text)
@@ -44,7 +37,7 @@ std::optional<std::int64_t> parseHttpDate(const std::string& text)
 Duration retryAfterDelay(const http::Response& response, Time now)
 {
     const auto text = response.headers.value("Retry-After");
-    auto wait = parseHeaderInteger(text).value_or(0);
+    auto wait = parseWholeNumber<long long>(text).value_or(0);
     if (const auto date = parseHttpDate(text))
         wait = *date - unixMilliseconds(now) / 1000;
     return std::chrono::seconds{std::clamp(wait, 0LL, retryAfterSecondsMax)};
@@ -67,7 +60,7 @@ std::string errorBodyExcerpt(const http::Response& response, bool allLines)
 std::int64_t writtenCountHeader(const http::Response& response, const char* itemKind)
 {
     const auto text = response.headers.value(std::string("X-Prometheus-Remote-Write-") + itemKind + "-Written");
-    return parseHeaderInteger(text).value_or(0);
+    return parseWholeNumber<long long>(text).value_or(0);
 }
 
 } // namespace

@@ -1,6 +1,7 @@
 #include "prometheus/scrape/ingestion.h"
 
 #include "base/gotext.h"
+#include "base/utf8.h"
 #include "model/sample.h"
 #include "prometheus/scrape/formats.h"
 #include "prometheus/scrape/join_labels.h"
@@ -22,14 +23,7 @@ constexpr std::array<const char*, 8> reportNames{"up", "scrape_duration_seconds"
 constexpr std::size_t plainReports = 5; ///< the others only with extra_scrape_metrics
 
 /// printf's %.50s, which counts code points.
-std::string beginning(std::string_view text)
-{
-    std::size_t end = 0;
-    for (int runes = 0; end < text.size(); ++end)
-        if ((text[end] & 0xC0) != 0x80 && runes++ == 50)
-            break;
-    return std::string(text.substr(0, end));
-}
+std::string beginning(std::string_view text) { return std::string(firstRunes(text, 50)); }
 
 using Pairs = std::vector<std::pair<std::string, std::string>>;
 

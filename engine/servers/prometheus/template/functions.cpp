@@ -1,12 +1,13 @@
 #include "prometheus/template/functions.h"
 
 #include "base/letters.h"
+#include "base/text.h"
 #include "base/url.h"
 #include "gotemplate/html.h"
 #include "gotemplate/regexps.h"
 
 #include <algorithm>
-#include <charconv>
+#include <cstdint>
 
 namespace halab::prometheus {
 
@@ -102,17 +103,9 @@ bool isIpAddress(const std::string& host)
 {
     if (host.find(':') != std::string::npos)
         return host.find_first_not_of("0123456789abcdefABCDEF:.") == std::string::npos;
-    int parts = 0;
-    for (std::size_t begin = 0; begin <= host.size();) {
-        const auto end = std::min(host.find('.', begin), host.size());
-        unsigned number = 256;
-        const auto [stop, problem] = std::from_chars(host.data() + begin, host.data() + end, number);
-        if (problem != std::errc{} || stop != host.data() + end || number > 255)
-            return false;
-        ++parts;
-        begin = end + 1;
-    }
-    return parts == 4;
+    const auto isOctet = [](const std::string& part) { return parseWholeNumber<std::uint8_t>(part).has_value(); };
+    const auto parts = splitAt(host, '.');
+    return parts.size() == 4 && std::ranges::all_of(parts, isOctet);
 }
 
 Result<Value> stripDomain(const Values& arguments)
@@ -133,7 +126,6 @@ Result<Value> expressionLink(const Values& arguments)
 {
     return Value("/graph?g0.expr=" + queryEscape(text(arguments, 0)) + "&g0.tab=" + std::to_string(tab));
 }
-
 
 } // namespace template_functions
 

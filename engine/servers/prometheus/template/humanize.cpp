@@ -13,22 +13,6 @@ namespace humanizing {
 using gotemplate::Value;
 using Values = std::vector<Value>;
 
-Result<double> toFloat(const Value& value)
-{
-    if (const auto* number = value.as<double>())
-        return *number;
-    if (const auto* integer = value.as<std::int64_t>())
-        return static_cast<double>(*integer);
-    const auto* text = value.as<std::string>();
-    if (text == nullptr)
-        return fail(ErrorKind::InvalidInput,
-            "can't convert " + (value.isNil() ? std::string("<nil>") : value.typeName()) + " to float");
-    double number = 0;
-    if (goParseFloat(*text, number))
-        return number;
-    return fail(ErrorKind::InvalidInput, "strconv.ParseFloat: parsing " + goQuote(*text) + ": invalid syntax");
-}
-
 std::string fourDigits(double v) { return goFormatG(v, 4); }
 
 using Prefixes = std::array<const char*, 8>;
@@ -62,7 +46,7 @@ std::string humanizePercentage(double v) { return fourDigits(v * 100) + "%"; }
 template <std::string (*f)(double)>
 Result<Value> ofNumber(const Values& arguments)
 {
-    const auto number = toFloat(arguments[0]);
+    const auto number = gotemplate::toFloat(arguments[0]);
     HALAB_TRY(number);
     return Value(f(*number));
 }
@@ -80,7 +64,7 @@ Result<std::int64_t> toMilliseconds(double seconds)
 
 Result<Value> humanizeTimestamp(const Values& arguments)
 {
-    const auto number = toFloat(arguments[0]);
+    const auto number = gotemplate::toFloat(arguments[0]);
     HALAB_TRY(number);
     if (!std::isfinite(*number))
         return Value(fourDigits(*number));
@@ -91,7 +75,7 @@ Result<Value> humanizeTimestamp(const Values& arguments)
 
 Result<Value> toTime(const Values& arguments)
 {
-    const auto number = toFloat(arguments[0]);
+    const auto number = gotemplate::toFloat(arguments[0]);
     HALAB_TRY(number);
     if (!std::isfinite(*number))
         return fail(ErrorKind::InvalidInput, "value is NaN or Inf");
@@ -117,7 +101,7 @@ Result<Value> signedDurationSeconds(const Values& arguments)
 
 Result<Value> toDuration(const Values& arguments)
 {
-    const auto number = toFloat(arguments[0]);
+    const auto number = gotemplate::toFloat(arguments[0]);
     HALAB_TRY(number);
     return Value(gotemplate::types::duration, toGoInteger(*number * 1e9));
 }

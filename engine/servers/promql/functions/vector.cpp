@@ -1,8 +1,8 @@
+#include "base/text.h"
 #include "promql/functions.h"
 #include "promql/go_sort.h"
 
 #include <algorithm>
-#include <charconv>
 #include <cmath>
 #include <limits>
 
@@ -69,12 +69,6 @@ Result<Block> sortByValue(BlockCall& call)
     return block;
 }
 
-bool toNumber(std::string_view text, std::int64_t& number)
-{
-    const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), number);
-    return error == std::errc{} && end == text.data() + text.size();
-}
-
 /// Takes the digits, or what is none, off the front of a text.
 std::string_view takeRun(std::string_view& text)
 {
@@ -91,9 +85,9 @@ bool isNaturallyLess(std::string_view a, std::string_view b)
     while (!a.empty() && !b.empty()) {
         const auto left = takeRun(a);
         const auto right = takeRun(b);
-        std::int64_t leftNumber = 0;
-        std::int64_t rightNumber = 0;
-        const bool areNumbers = toNumber(left, leftNumber) && toNumber(right, rightNumber);
+        const auto leftNumber = parseWholeNumber<std::int64_t>(left);
+        const auto rightNumber = parseWholeNumber<std::int64_t>(right);
+        const bool areNumbers = leftNumber && rightNumber;
         if (areNumbers ? leftNumber != rightNumber : left != right)
             return areNumbers ? leftNumber < rightNumber : left < right;
         if (a.empty())

@@ -1,6 +1,7 @@
 #include "deploy/sources/compose/service.h"
 
 #include "base/i18n.h"
+#include "base/text.h"
 #include "deploy/paths.h"
 #include "deploy/sources/compose/syntax.h"
 #include "deploy/sources/compose/volumes.h"
@@ -8,7 +9,6 @@
 #include "settings/yaml_values.h"
 
 #include <algorithm>
-#include <charconv>
 
 namespace halab::deploy::compose {
 
@@ -252,12 +252,10 @@ private:
         if (node == nullptr)
             return;
         const SourceValue countText = interpolate(*node);
-        int count = 0;
-        const auto* const end = countText.value.data() + countText.value.size();
-        const auto [stop, error] = std::from_chars(countText.value.data(), end, count);
+        const auto count = parseWholeNumber<int>(countText.value);
         m_service.replicasLocation = countText.location;
         m_service.replicas.reset();
-        if (countText.known && error == std::errc{} && stop == end && count >= 0)
+        if (countText.known && count && *count >= 0)
             m_service.replicas = count;
     }
 

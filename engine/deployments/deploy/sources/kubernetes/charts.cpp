@@ -5,6 +5,7 @@
 #include "base/i18n.h"
 #include "base/regex.h"
 #include "base/text.h"
+#include "base/yaml_access.h"
 #include "base/yaml_writer.h"
 #include "deploy/fields/tables.h"
 #include "deploy/paths.h"
@@ -44,19 +45,17 @@ bool areBitnamiValues(const yaml::Node* values)
 }
 
 /// Records maps with several `cluster.peer` keys in `ignored`, because only the last one reaches the command line.
-void findRepeatedPeers(const yaml::Node& node, const std::string& file, std::vector<IgnoredSetting>& ignored)
+void findRepeatedPeers(const yaml::Node& root, const std::string& file, std::vector<IgnoredSetting>& ignored)
 {
-    constexpr std::string_view peer = "cluster.peer";
-    const auto isPeer = [&](const yaml::Member& member) { return member.key.text() == peer; };
-    if (std::ranges::count_if(node.members, isPeer) > 1)
-        ignored.push_back({.reason = IgnoredSetting::Reason::DuplicateMapKey,
-            .key = {.value = std::string(peer),
-                .location = locationOf(std::ranges::find_if(node.members, isPeer)->key, file)},
-            .subject = {}});
-    for (const auto& item : node.items)
-        findRepeatedPeers(item, file, ignored);
-    for (const auto& member : node.members)
-        findRepeatedPeers(member.value, file, ignored);
+    yaml::forEachNode(root, [&](const yaml::Node& node) {
+        constexpr std::string_view peer = "cluster.peer";
+        const auto isPeer = [&](const yaml::Member& member) { return member.key.text() == peer; };
+        if (std::ranges::count_if(node.members, isPeer) > 1)
+            ignored.push_back({.reason = IgnoredSetting::Reason::DuplicateMapKey,
+                .key = {.value = std::string(peer),
+                    .location = locationOf(std::ranges::find_if(node.members, isPeer)->key, file)},
+                .subject = {}});
+    });
 }
 
 /// Returns the name of the supported chart that `release` installs, or an empty string. Identifies the chart by its

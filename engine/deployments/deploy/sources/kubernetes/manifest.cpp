@@ -2,10 +2,10 @@
 
 #include "base/base64.h"
 #include "base/regex.h"
+#include "base/text.h"
 #include "settings/yaml_values.h"
 
 #include <algorithm>
-#include <charconv>
 
 namespace halab::deploy::kubernetes {
 
@@ -166,10 +166,7 @@ std::optional<int> numberOf(const yaml::Node* node)
 {
     if (node == nullptr || node->kind != yaml::Node::Kind::Scalar)
         return std::nullopt;
-    int value = 0;
-    const std::string& text = node->scalar;
-    const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), value);
-    return error == std::errc{} && end == text.data() + text.size() ? std::optional(value) : std::nullopt;
+    return parseWholeNumber<int>(node->scalar);
 }
 
 bool isTrue(const yaml::Node* node)

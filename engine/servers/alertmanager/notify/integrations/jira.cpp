@@ -1,7 +1,6 @@
 // The Jira integration keeps one issue per alert group. It searches for the issue by label, creates or updates it, and
 // transitions it when the alerts fire or resolve. Source: Alertmanager 0.33 notify/jira.
 
-#include "alertmanager/config/free_form_value.h"
 #include "alertmanager/notify/http_notifier.h"
 #include "alertmanager/notify/integrations/integrations.h"
 #include "alertmanager/notify/integrations/json_fields.h"
@@ -243,7 +242,7 @@ private:
                 fields.insert_or_assign(name, value);
         json::Writer json;
         json.beginObject();
-        writeFreeFormJson(json.key("fields"), json::Value(json::Value::Object(fields.begin(), fields.end())));
+        json::writeFreeFormJson(json.key("fields"), json::Value(json::Value::Object(fields.begin(), fields.end())));
         json.endObject();
         return encoded(std::move(json));
     }

@@ -1,7 +1,6 @@
 // Events for PagerDuty: the second Events API with a routing key, the first with a service key.
 // Source: Alertmanager 0.25 notify/pagerduty.
 
-#include "alertmanager/config/free_form_value.h"
 #include "alertmanager/notify/http_notifier.h"
 #include "alertmanager/notify/integrations/integrations.h"
 #include "alertmanager/notify/integrations/json_fields.h"
@@ -119,7 +118,7 @@ private:
         if (isFiring)
             writeClient(rendering, json);
         if (details.size() > 0)
-            writeFreeFormJson(json.key("details"), details);
+            json::writeFreeFormJson(json.key("details"), details);
         json.endObject();
         return encoded(std::move(json));
     }
@@ -141,7 +140,7 @@ private:
         for (const auto* name : {"class", "component", "group"})
             fieldUnlessEmpty(json, name, text(name));
         if (details.size() > 0)
-            writeFreeFormJson(json.key("custom_details"), details);
+            json::writeFreeFormJson(json.key("custom_details"), details);
         json.endObject();
         writeClient(rendering, json);
         writeBlocks(rendering, json, "images", {"src", "alt", "href"});

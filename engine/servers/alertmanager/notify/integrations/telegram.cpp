@@ -6,8 +6,7 @@
 #include "alertmanager/notify/integrations/json_fields.h"
 #include "alertmanager/notify/truncate.h"
 #include "base/gotext.h"
-
-#include <charconv>
+#include "base/text.h"
 
 namespace halab::alertmanager {
 
@@ -64,13 +63,12 @@ private:
         if (!text)
             return fail(text.error().kind, unreadable("chat_id_file", text.error()));
         const auto written = trimSpace(*text);
-        long long id = 0;
-        const auto [end, error] = std::from_chars(written.data(), written.data() + written.size(), id);
-        if (written.empty() || error != std::errc{} || end != written.data() + written.size())
+        const auto id = parseWholeNumber<long long>(written);
+        if (!id)
             return fail(ErrorKind::InvalidInput,
                 "could not parse chat_id from " + settings().text("chat_id_file") + ": strconv.ParseInt: parsing " +
                     goQuote(written) + ": invalid syntax");
-        return std::to_string(id);
+        return std::to_string(*id);
     }
 
     /// Too long a text is cut; cut HTML would be refused, so that since 0.32 a sentence stands in its place.

@@ -5,10 +5,10 @@
 #include "base/gotext.h"
 #include "base/hash.h"
 #include "base/rfc3339.h"
+#include "base/text.h"
+#include "host/http/wire.h"
 
 #include <algorithm>
-#include <chrono>
-#include <cstdio>
 #include <utility>
 
 namespace halab::alertmanager::mail {
@@ -45,19 +45,9 @@ private:
 
 std::string formatMailDate(Time t)
 {
-    using namespace std::chrono;
-    static constexpr const char* days[] = {"Sun", "Mon", "Tue", "Wed", "Thu", "Fri", "Sat"};
-    static constexpr const char* months[] = {
-        "Jan", "Feb", "Mar", "Apr", "May", "Jun", "Jul", "Aug", "Sep", "Oct", "Nov", "Dec"};
-    const auto day = floor<std::chrono::days>(t);
-    const year_month_day date{day};
-    const hh_mm_ss clock{floor<std::chrono::seconds>(t - day)};
-    char text[64];
-    std::snprintf(text, sizeof text, "%s, %02u %s %04d %02d:%02d:%02d +0000", days[weekday{day}.c_encoding()],
-        static_cast<unsigned>(date.day()), months[static_cast<unsigned>(date.month()) - 1],
-        static_cast<int>(date.year()), static_cast<int>(clock.hours().count()),
-        static_cast<int>(clock.minutes().count()), static_cast<int>(clock.seconds().count()));
-    return text;
+    std::string date = http::formatHttpDate(t);
+    replaceAll(date, "GMT", "+0000");
+    return date;
 }
 
 namespace {
