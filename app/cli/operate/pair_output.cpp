@@ -52,11 +52,9 @@ PairLines wrapRolloutCommand(const std::string& command)
 
 PairLines formatPairSection(const std::string& title, const std::vector<std::string>& items)
 {
-    PairLines out = items.empty() ? PairLines() : PairLines{title};
+    PairLines out = items.empty() ? PairLines() : PairLines{"", title};
     for (const std::string& item : items)
         appendPairLines(out, wrapPairText("- ", item));
-    if (!out.empty())
-        out.emplace_back();
     return out;
 }
 
@@ -130,26 +128,19 @@ void printPairOutcome(const PairOutcome& outcome)
     auto warnings = result.warnings;
     if (std::string risk = outcome.backup ? "" : outcome.patch.describeGitRisk(); !risk.empty())
         warnings.insert(warnings.begin(), std::move(risk)); // it is not in the saved steps, so it must be shown
-    PairLines lines;
-    std::vector<std::string> counts;
+    PairLines lines = wrapPairText({}, result.headline);
+    if (hasPatch)
+        appendPairLines(lines, wrapPairText("  ", outcome.patch.summarize()));
     // The most important section comes last, where a terminal still shows it.
     for (const auto& [title, items] : {std::pair("Notes", result.notes), std::pair("Not certain", result.assumptions),
              std::pair("Still single", result.stillSingle), std::pair("Weak spots", pairing::describeWeakSpots(result)),
-             std::pair("Warnings", warnings)}) {
+             std::pair("Warnings", warnings)})
         appendPairLines(lines, formatPairSection(title, items));
-        if (!items.empty())
-            counts.insert(counts.begin(), std::string(title) + " (" + std::to_string(items.size()) + ")");
-    }
-    appendPairLines(lines, wrapPairText({}, result.headline));
-    if (hasPatch)
-        appendPairLines(lines, wrapPairText("  ", outcome.patch.summarize()));
     if (!outcome.isUndo)
         appendPairLines(lines, formatFailureTable(result));
     if (hasPatch) {
         const std::string file = deploy::resolvePath(outcome.patch.folder, deploy::pairStepsFileName);
         lines.emplace_back();
-        if (!counts.empty())
-            appendPairLines(lines, wrapPairText({}, "Read above: " + joined(counts) + "."));
         appendPairLines(lines,
             wrapPairText(
                 {}, describeState(outcome) + (outcome.isUndo ? " Then:" : " Then follow the steps in " + file + ".")));
@@ -162,6 +153,8 @@ void printPairOutcome(const PairOutcome& outcome)
 void printPairRefusal(const pairing::PairResult& result)
 {
     PairLines lines = formatPairSection("Warnings", result.warnings);
+    if (!lines.empty())
+        lines.emplace_back();
     appendPairLines(lines, wrapPairText({}, "No patch. " + result.problem));
     if (!result.manualLines.empty())
         appendPairLines(lines, {"", "By hand"});

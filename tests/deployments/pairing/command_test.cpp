@@ -87,8 +87,7 @@ private Q_SLOTS:
             "' --apply --machine=10.0.0.11 --machine=10.0.0.12";
         const Ran ran = run("script", {"-qec", command, "/dev/null"}, 5 * hangLimit);
         const auto lines = QString::fromUtf8(ran.out.mid(ran.out.indexOf("Still single"))).split("\r\n");
-        QVERIFY2(ran.code == 0 && lines.size() - lines.indexOf(QRegularExpression("The patch adds.*")) <= 24,
-            ran.out.constData());
+        QVERIFY2(ran.code == 0 && lines.size() - lines.indexOf("Warnings") <= 24, ran.out.constData());
         QVERIFY2(ran.out.contains("No heartbeat"), ran.out.constData());
         QVERIFY(std::ranges::all_of(lines, [](const QString& line) { return line.size() <= 80; }));
         QVERIFY2(lines.indexOf("Warnings") > 0 && ran.out.indexOf("falsely: Fog") < ran.out.indexOf("If this fails") &&
