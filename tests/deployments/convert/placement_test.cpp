@@ -225,6 +225,29 @@ private Q_SLOTS:
         }
     }
 
+    static void doubtsOnlyMachinesWithoutOwnAddress_data()
+    {
+        QTest::addColumn<QString>("westAddress");
+        QTest::addColumn<bool>("isDoubted");
+        QTest::newRow("own address") << "10.0.0.2" << false;
+        QTest::newRow("same address") << "10.0.0.1" << true;
+        QTest::newRow("any address") << "0.0.0.0" << true;
+    }
+    void doubtsOnlyMachinesWithoutOwnAddress()
+    {
+        using namespace placement_test;
+        QFETCH(const QString, westAddress);
+        QFETCH(const bool, isDoubted);
+        const auto project = [](const std::string& name, const std::string& address) {
+            return "services:\n  " + name + ":\n    image: prom/alertmanager\n    ports: ['" + address +
+                ":9093:9093']\n";
+        };
+        const auto exercise = loadAsLab({{"east/compose.yaml", project("a", "10.0.0.1")},
+            {"west/compose.yaml", project("b", westAddress.toStdString())}});
+        QVERIFY(exercise);
+        QCOMPARE(exercise->text.contains("different machines"), isDoubted);
+    }
+
     void standInsBelongToTheMachineAtTheirAddress()
     {
         using namespace placement_test;

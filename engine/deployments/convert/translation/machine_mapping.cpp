@@ -155,8 +155,8 @@ lab::Site MachineMapping::siteOf(const std::vector<lab::NodeSpec>& nodes) const
 void MachineMapping::addAssumptionNotes(const std::vector<lab::NodeSpec>& nodes, ClusterNotes& notes) const
 {
     const lab::Site site = siteOf(nodes);
-    std::set<std::string> scheduledMachines, zones, declaredMachines, sources, unknownPersistence, withoutMachine,
-        sharing, withoutVolume;
+    std::set<std::string> scheduledMachines, zones, declaredMachines, addressedMachines, sources, unknownPersistence,
+        withoutMachine, sharing, withoutVolume;
     for (const deploy::DeployedServer& server : m_deployment.servers) {
         if (server.kind == deploy::ServerKind::Other)
             continue;
@@ -168,8 +168,11 @@ void MachineMapping::addAssumptionNotes(const std::vector<lab::NodeSpec>& nodes,
         if (server.placement.isZoneAssumed && !machine->zone.empty())
             zones.insert(machine->zone);
         (server.placement.source == PlacedBy::Scheduler ? scheduledMachines : declaredMachines).insert(machine->name);
-        // Machines from the same set of files are known to be distinct. Machines from different sets of files, or with
-        // different addresses, may really be the same machine.
+        // Machines are known to be distinct if they come from the same set of files, or if their files give each an
+        // address of its own. Running servers that were queried at different addresses may share a machine.
+        for (const std::string& address : lint::machineAddressesOf(server))
+            if (!m_deployment.isRunning && resolveMachine(server, address) == machine->name)
+                addressedMachines.insert(machine->name);
         const std::string key = machineKey(server);
         if (server.placement.source != PlacedBy::Scheduler)
             sources.insert(key.substr(0, key.find('|')));
@@ -191,7 +194,7 @@ void MachineMapping::addAssumptionNotes(const std::vector<lab::NodeSpec>& nodes,
                  "allow it."),
         notes);
     addNoteForNames(zones, I18n::tr("Your files spread servers over zones, but name none. HA Lab assumes %1."), notes);
-    if (sources.size() > 1 && declaredMachines.size() > 1)
+    if (sources.size() > 1 && declaredMachines.size() > 1 && declaredMachines != addressedMachines)
         addNoteForNames(declaredMachines,
             I18n::tr("It is not known whether these are different machines: %1. Here they are."), notes);
     addNoteForNames(
