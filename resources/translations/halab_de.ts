@@ -14862,6 +14862,14 @@ hochverfügbar</translation>
         <source>%1 was back for %2, but the pager had not said “resolved”.</source>
         <translation>%1 lief seit %2 wieder, aber der Pager hatte kein „resolved“ gemeldet.</translation>
     </message>
+    <message>
+        <source>The delay:</source>
+        <translation>Die Verzögerung:</translation>
+    </message>
+    <message>
+        <source>the service at a secret URL</source>
+        <translation>den Dienst unter einer geheimen URL</translation>
+    </message>
 </context>
 <context>
     <name>InspectorPages</name>
@@ -21355,8 +21363,8 @@ Die Uhr der Knoten zeigt %1, </translation>
         <translation>Details</translation>
     </message>
     <message>
-        <source>Show or hide the time bar, events, sequence, other runs and figures (F7)</source>
-        <translation>Zeitachse, Ereignisse, Ablauf, andere Läufe und Zahlen ein- oder ausblenden (F7)</translation>
+        <source>Show or hide the time bar, events, sequence and figures (F7)</source>
+        <translation>Zeitachse, Ereignisse, Ablauf und Zahlen ein- oder ausblenden (F7)</translation>
     </message>
     <message>
         <source>Diagram or table</source>

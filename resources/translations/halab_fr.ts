@@ -14862,6 +14862,14 @@ en haute disponibilité</translation>
         <source>%1 was back for %2, but the pager had not said “resolved”.</source>
         <translation>%1 était de retour depuis %2, mais le pager n’avait pas annoncé «&#xa0;resolved&#xa0;».</translation>
     </message>
+    <message>
+        <source>The delay:</source>
+        <translation>Le délai :</translation>
+    </message>
+    <message>
+        <source>the service at a secret URL</source>
+        <translation>ce qui répond à une URL secrète</translation>
+    </message>
 </context>
 <context>
     <name>InspectorPages</name>
@@ -21355,8 +21363,8 @@ L&apos;horloge des nœuds indique %1, </translation>
         <translation>Détails</translation>
     </message>
     <message>
-        <source>Show or hide the time bar, events, sequence, other runs and figures (F7)</source>
-        <translation>Afficher ou masquer la barre de temps, les événements, la séquence, les autres exécutions et les chiffres (F7)</translation>
+        <source>Show or hide the time bar, events, sequence and figures (F7)</source>
+        <translation>Afficher ou masquer la barre de temps, les événements, la séquence et les chiffres (F7)</translation>
     </message>
     <message>
         <source>Diagram or table</source>

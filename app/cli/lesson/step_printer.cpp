@@ -304,9 +304,9 @@ void StepPrinter::printLatencyParts(const std::vector<lab::LatencyPart>& parts)
     std::vector<std::string> items;
     items.reserve(parts.size());
     for (const auto& part : parts)
-        items.push_back(part.text + ' ' + formatHumanDuration(part.duration));
+        items.push_back(formatHumanDuration(part.duration) + ' ' + part.text);
     if (!items.empty())
-        m_page.list("    ", items);
+        m_page.list("    " + I18n::tr("The delay:") + ' ', items);
 }
 
 void StepPrinter::printResult(const lab::Snapshot& snapshot)

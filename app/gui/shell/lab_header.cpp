@@ -76,8 +76,8 @@ LabHeader::LabHeader(LabController& controller, RewindController& rewind, QWidge
     , m_time(new TimeButtons(controller, this))
     , m_liveIndicator(new QLabel(this))
     , m_speed(new ComboBox(this))
-    , m_details(makeLabelledButton(this, "details", tr("Details"),
-          tr("Show or hide the time bar, events, sequence, other runs and figures (F7)")))
+    , m_details(makeLabelledButton(
+          this, "details", tr("Details"), tr("Show or hide the time bar, events, sequence and figures (F7)")))
     , m_everything(makeLabelledButton(this, "showEverything", tr("Show everything"),
           tr("Show all nodes, panes and controls from now on. The menu “…” switches back.")))
     , m_worldBadge(new QToolButton(this))
