@@ -330,6 +330,16 @@ private Q_SLOTS:
         QCOMPARE(grid.selectedSeats(), QList<int>{2});
     }
 
+    void tableListsFailedCheckBeforeStudentsWhoNeedNoHelp()
+    {
+        using enum SeatView::State;
+        SeatTable table;
+        table.show({{.number = 1, .state = Done}, {.number = 2, .state = Working}, {.number = 3, .state = CheckFailed},
+            {.number = 4, .state = Stuck}});
+        table.sortByColumn(SeatModel::State, Qt::AscendingOrder);
+        QCOMPARE(table.seats(), (QList<int>{4, 3, 2, 1}));
+    }
+
     void tableViewMirrorsSeatGrid()
     {
         ClassHost desk;

@@ -11,7 +11,6 @@
 #include <QSortFilterProxyModel>
 
 #include <algorithm>
-#include <array>
 #include <utility>
 
 namespace halab::app {
@@ -56,8 +55,6 @@ QString SeatModel::text(const SeatView& seat, int column)
 /// students first and stuck students next. Within a state, the student with the most `minutes` comes first.
 QVariant SeatModel::sortKey(const SeatView& seat, int column)
 {
-    using enum SeatView::State;
-    static constexpr std::array byUrgency{Blocked, Stuck, Frozen, InOtherExercise, Offline, Working, Done};
     constexpr int minutesMax = 10'000;
     switch (column) {
     case Number:
@@ -67,8 +64,7 @@ QVariant SeatModel::sortKey(const SeatView& seat, int column)
     case Points:
         return seat.points;
     case State:
-        return int(std::ranges::find(byUrgency, seat.state) - byUrgency.begin()) * minutesMax -
-            std::min(seat.minutes, minutesMax - 1);
+        return int(seat.state) * minutesMax - std::min(seat.minutes, minutesMax - 1);
     default:
         return text(seat, column);
     }

@@ -11,9 +11,9 @@ namespace halab::app {
 /// The display data of one student in the teacher's window. Names and answers come from students and must be shown as
 /// plain text only.
 struct SeatView {
-    /// The student's status. Frozen means that the teacher paused the student's lab. Blocked means that the student
-    /// could not open the class's exercise.
-    enum class State { Working, Stuck, Done, Frozen, Offline, InOtherExercise, Blocked, CheckFailed };
+    /// The student's status, the most urgent first. Blocked means that the student could not open the class's exercise.
+    /// Frozen means that the teacher paused the student's lab.
+    enum class State { Blocked, Stuck, CheckFailed, Frozen, InOtherExercise, Offline, Working, Done };
 
     int number = 0;
     QString name = {};
