@@ -205,7 +205,7 @@ void HomePage::updateProgress()
     m_pointsLabel->setText(tr("%1 of %2 points").arg(locale.toString(points), locale.toString(totalPoints)));
     m_scoreBar->set(totalPoints == 0 ? 0 : double(points) / double(totalPoints), QStringLiteral("accent"));
     for (auto* widget : std::initializer_list<QWidget*>{m_doneCountLabel, m_pointsLabel, m_scoreBar})
-        widget->setVisible(m_suggestion.reason != LabRecommendation::Reason::FirstExercise);
+        widget->setVisible(done > 0 || points > 0); // zeros would contradict a finished prologue
     m_courseHeader->setVisible(!m_labs.isEmpty());
     updateLayout();
 }

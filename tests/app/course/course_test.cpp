@@ -218,6 +218,19 @@ private Q_SLOTS:
         QCOMPARE(student.find<QLabel>(QStringLiteral("done"))->text(), QStringLiteral("24 of 30 done"));
     }
 
+    void totalsAppearWithTheFirstCountedPoints()
+    {
+        saveFinishedProgress(QStringLiteral("why-two"), 100);
+        LabWindow lab({1440, 900});
+        const auto* points = lab.window().findChild<HomePage*>()->findChild<QLabel*>(QStringLiteral("points"));
+        QVERIFY(points->isHidden());
+        saveFinishedProgress(QStringLiteral("silence-sync"), 80);
+        lab.window().openLab(QStringLiteral("why-two"), {});
+        lab.window().goHome();
+        QVERIFY(!points->isHidden());
+        QCOMPARE(points->text(), QStringLiteral("80 of 3,000 points"));
+    }
+
     void trackFiltersExercises()
     {
         const CourseFolder course;
