@@ -13,8 +13,8 @@ namespace halab::explain {
 std::span<const TeachingExercise> teachingExercises()
 {
     static constexpr auto exercises = std::to_array<TeachingExercise>({
+        {0, "why-two", "single"},
         {1, "silence-sync", "silenced"},
-        {2, "lose-one-prometheus", "single"},
         {3, "three-ways-to-leave", "slept"},
         {4, "when-will-it-ring", "long-group-wait shared-group news reminder"},
         {5, "tell-every-one",

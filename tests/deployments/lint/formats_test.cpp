@@ -35,7 +35,7 @@ private Q_SLOTS:
     {
         QCOMPARE(lint::formatAsText(sampleFindings(), {}),
             std::string("a,b: c.yaml:3:5: warning: \\x1b[31mred\\n::error::gone <b> 100% [single]\n    Mend it.\n"
-                        "    Exercise 2 teaches this: halab run 2\n"
+                        "    Exercise 0 teaches this: halab run 0\n"
                         "d.yaml: error: m [same-node]\n    f\n"
                         "    Exercise 26 teaches this: halab run 26\n"));
     }
