@@ -53,8 +53,8 @@ bool isAllowed(std::string_view path, const std::vector<std::string_view>& allow
 constexpr std::string_view displayCalls[] = {"setText", "setToolTip", "setWindowTitle", "setAccessibleName",
     "setAccessibleDescription", "setPlainText", "setPlaceholderText", "setStatusTip", "setWhatsThis", "setTitle",
     "setInformativeText", "setDetailedText", "showText", "drawText", "drawCachedText", "addItem", "addAction",
-    "addMenu", "QLabel", "QPushButton", "QMessageBox::warning", "QMessageBox::information", "QMessageBox::question",
-    "QMessageBox::critical"};
+    "addMenu", "QLabel", "makePlainLabel", "makeSelectableLabel", "makeLineLabel", "QPushButton",
+    "QMessageBox::warning", "QMessageBox::information", "QMessageBox::question", "QMessageBox::critical"};
 
 /// Returns true if `statement` creates an action, menu or button whose label comes from neither tr() nor
 /// sanitizeLabel(). Qt would treat an & in such a label as a mnemonic.
