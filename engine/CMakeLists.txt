@@ -17,7 +17,7 @@ halab_embed(halab_host host/web/page.html host/web/page.css host/web/page.js)
 halab_module(core/redact DEPENDS halab::base HOT patterns secret_set yaml_redaction)
 halab_module(core/kubernetes DEPENDS halab::base)
 
-halab_module(servers/model DEPENDS halab::host HOT labels)
+halab_module(servers/model DEPENDS halab::host HOT labels wire_reader)
 halab_module(servers/exposition DEPENDS halab::model HOT .*)
 halab_module(servers/gotemplate DEPENDS halab::model HOT lexer value.cpp)
 halab_module(servers/tsdb DEPENDS halab::model HOT .*)
