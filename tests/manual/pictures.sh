@@ -83,7 +83,7 @@ run_test vote_page phoneVotesReloadsAndSeesNextQuestion
 convert vote-spread.png -resize x600 \( vote-phone-390.png -resize x600 \) -bordercolor gray70 -border 1 +append vote.png
 save_image vote vote
 run_test class displaysAndExportsSampleClass
-save_image class class-light 1090x566+0+289
+save_image class class-light 1090x566+0+297 # below the notice of a build without the web app
 run_test course trackPrefillsDayPlan
 save_image plan course-plan-from-a-way
 run_test sharing momentLinkRestoresRunAndResumes
