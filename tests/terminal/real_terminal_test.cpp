@@ -223,7 +223,8 @@ private Q_SLOTS:
                                << QStringList{"[notified:", "Helps: List every Alertmanager", "is enough to lose",
                                       "were simulated", "halab drill monitoring --save=findings"};
         QTest::newRow("pair") << "pair single >patch"
-                              << QStringList{"Still single", "Grafana", "As a pair", "were simulated", "Add --apply"};
+                              << QStringList{
+                                     "run on one machine", "Grafana", "As a pair", "were simulated", "Add --apply"};
         QTest::newRow("export") << "export monitoring --output=out"
                                 << QStringList{"If this fails", "were simulated", "Next: "};
     }
