@@ -4,8 +4,8 @@
 # app/CMakeLists.txt).
 
 set(HALAB_PAGE ${CMAKE_SOURCE_DIR}/build/web/page CACHE PATH "The page for browsers (web/build.sh), installed if it is there")
-set(HALAB_RELEASED 2027-01-09) # release date, repeated below in Debian's changelog format
-set(HALAB_RELEASED_LONG "Sat, 09 Jan 2027")
+set(HALAB_RELEASED 2027-01-10) # release date, repeated below in Debian's changelog format
+set(HALAB_RELEASED_LONG "Sun, 10 Jan 2027")
 set(share ${CMAKE_INSTALL_DATAROOTDIR})
 set(data ${CMAKE_INSTALL_DATADIR}/halab)
 set(doc ${CMAKE_INSTALL_DOCDIR})
