@@ -287,6 +287,10 @@ private Q_SLOTS:
         QVERIFY(!window.find<QPushButton>("cure:webhook"));
         window.find<QPushButton>("cureLink")->click();
         QCOMPARE(repairCommand, std::string("heal app prometheus-1"));
+
+        window.panel.showNotRunning();
+        QCoreApplication::sendPostedEvents(nullptr, QEvent::DeferredDelete);
+        QVERIFY2(!window.find<QPushButton>("cureLink"), "a lab that has failed offers no repair");
     }
 
     /// The guide scrolls a new obstacle into view, even if the student has scrolled to the bottom. An obstacle is a

@@ -78,6 +78,7 @@ void GuideNotices::clear()
 void GuideNotices::showProblem(const QString& text)
 {
     clear();
+    showObstacles({}); // removes the repair buttons
     m_problemText->setText(text);
     m_problemCard->show();
     setVisible(true);
