@@ -86,8 +86,7 @@ std::vector<lab::NodeSpec> makeReceiverStandIns(const std::vector<lab::Notificat
             out.back().plays = isShared ? std::to_string(hosts.size() - dedicatedCount) + " other services" : host;
             const std::vector<std::string> sharedHosts(
                 hosts.begin() + static_cast<std::ptrdiff_t>(dedicatedCount), hosts.end());
-            // listSecretStandIns() replaces the URL in a secret file with one in this reserved domain.
-            const std::string original = host.ends_with(".invalid") ? I18n::tr("the service at a secret URL") : host;
+            const std::string original = service.isFromFile ? I18n::tr("the service at a secret URL") : host;
             notes.emplace_back(formatText(I18n::tr("%1 is a mock of %2. It accepts everything, and nothing leaves this "
                                                    "machine."),
                                    {isShared ? out.back().name : standInTitle(out.back().name, receivers),

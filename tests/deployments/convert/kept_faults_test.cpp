@@ -407,6 +407,26 @@ private Q_SLOTS:
         QVERIFY2(cluster.hasNote("variable BELL") && cluster.hasNote("is a mock of bell.example"), cluster.labYaml());
     }
 
+    void noteNamesOriginalOfMock_data()
+    {
+        QTest::addColumn<std::string>("integration");
+        QTest::addColumn<std::string>("original");
+        const auto row = [](const char* name, const std::string& integration, const std::string& original) {
+            QTest::newRow(name) << integration << original;
+        };
+        row("reserved domain", "webhook_configs: [{url: 'http://bell.invalid/'}]", "bell.invalid");
+        row("webhook's file", "webhook_configs: [{url_file: /run/bell}]", "the service at a secret URL");
+        row("Slack's file", "slack_configs: [{api_url_file: /run/bell}]", "the service at a secret URL");
+    }
+    void noteNamesOriginalOfMock()
+    {
+        QFETCH(const std::string, integration);
+        QFETCH(const std::string, original);
+        const OpenedCluster cluster(kept_faults::clusterFrom(
+            {{"alertmanager.yml", "route: {receiver: bell}\nreceivers:\n- name: bell\n  " + integration + "\n"}}));
+        QVERIFY2(cluster.hasNote("is a mock of " + original + "."), cluster.labYaml());
+    }
+
     void appliesAlertmanagerConfigResource()
     {
         auto texts = kept_faults::stackReleaseFiles(

@@ -49,7 +49,7 @@ public:
                 !member.value.scalar.empty())
                 addFile(resolveNodePath(m_configPath, member.value.scalar), member.key.scalar, section);
             else if (member.key.scalar == "token_url")
-                addService("login", member.value.scalar);
+                addService({.integration = "login", .endpoint = {}}, member.value.scalar);
             else
                 visit(member.value, found == standInUrls.end() ? section : &*found);
         }
@@ -71,15 +71,17 @@ private:
         std::string url = number == 1 ? std::string(section->url)
                                       : "https://" + std::string(section->integration) + "-" + std::to_string(number) +
                 ".invalid" + parseUrl(section->url)->path;
-        addService(section->integration, url);
+        addService({.integration = std::string(section->integration), .endpoint = {}, .isFromFile = true}, url);
         return url;
     }
 
-    void addService(std::string_view integration, std::string_view address)
+    /// Adds `service` with the endpoint of `address`, unless that is no URL with a host.
+    void addService(NotificationEndpoint service, std::string_view address)
     {
-        if (const auto url = parseUrl(address); url && !url->host.empty())
-            result.services.push_back({.integration = std::string(integration),
-                .endpoint = {.host = url->host, .port = url->portOrDefault()}});
+        if (const auto url = parseUrl(address); url && !url->host.empty()) {
+            service.endpoint = {.host = url->host, .port = url->portOrDefault()};
+            result.services.push_back(std::move(service));
+        }
     }
 
     void addFile(const std::string& path, std::string_view key, const StandInUrl* section)
