@@ -141,6 +141,7 @@ private Q_SLOTS:
         QVERIFY(lesson.runUntil([&] { return lesson.textSince().contains("Only one sent it"); }));
         VERIFY_SAYS(lesson.textSince(), "Result: 1. You said 4.");
         VERIFY_SAYS(lesson.textSince(), "You said 8 s. That was");
+        VERIFY_SAYS(lesson.textSince(), "The delay: ");
         VERIFY_SAYS(lesson.type("query prometheus-1 'count(up == 0)'"), "{} 1");
         VERIFY_SAYS(lesson.type("query prometheus-1 up{"), "parse error");
         VERIFY_SAYS(lesson.type("samples"), "✖");
