@@ -4,6 +4,7 @@
 #include "base/edit/line_diff.h"
 #include "deploy/setups.h"
 #include "host/address.h"
+#include "lint/network/one_sided_addresses.h"
 #include "lint/sockets.h"
 #include "pairing/input_checks.h"
 #include "pairing/second_machine.h"
@@ -95,7 +96,7 @@ void PairDraft::findMembers()
             m_members.push_back({.server = &server, .isNew = !m_selected.contains(keyOf(server))});
     for (PairMember& member : m_members)
         member.isOnSecondMachine =
-            member.isNew ? m_addsMachine : m_hadSecondMachine && isMarkedAsSecond(input(), *member.server);
+            member.isNew ? m_addsMachine : m_hadSecondMachine && lint::isMarkedAsSecond(input(), *member.server);
     std::ranges::stable_sort(
         m_members, {}, [](const PairMember& member) { return member.isNew || member.isOnSecondMachine; });
     if (!hasSecondMachine() && isOnOneMachine())

@@ -1,5 +1,6 @@
 #include "pairing/second_machine.h"
 
+#include "lint/network/one_sided_addresses.h"
 #include "lint/server_facts.h"
 #include "pairing/pair.h"
 
@@ -15,8 +16,9 @@ std::vector<std::string> findPairedMachines(const deploy::DeploymentInput& input
         const deploy::SourceValue* advertised = server->flag("cluster.advertise-address");
         const deploy::SourceValue* address =
             advertised != nullptr ? advertised : server->flag("cluster.listen-address");
+        const std::size_t machine = lint::isMarkedAsSecond(input, *server) ? 1 : 0;
         if (address != nullptr)
-            options.machines.at(isMarkedAsSecond(input, *server) ? 1 : 0) = lint::parseHostAndPort(address->value).host;
+            options.machines.at(machine) = lint::parseHostAndPort(address->value).host;
     }
     return validateOptions(options) ? options.machines : std::vector<std::string>();
 }

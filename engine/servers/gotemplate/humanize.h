@@ -9,7 +9,7 @@
 
 namespace halab::gotemplate {
 
-/// Converts a number, or a string that holds one.
+/// Returns `value` as a double. Parses a string as Go does, and fails for any type other than a number or a string.
 Result<double> toFloat(const Value& value);
 /// Formats `v` seconds, for example as `1d 2h 3m 4s`, `1.005s` or `12ms`.
 std::string humanizeDuration(double v);

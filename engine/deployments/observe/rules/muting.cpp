@@ -51,7 +51,7 @@ struct PossibleAlerts {
     bool isComplete = true;
 };
 
-/// Returns the expression of the first alerting rule called `name`, or nullptr.
+/// Returns true if the first alerting rule called `name` is a heartbeat.
 bool isHeartbeatAlert(const LiveCluster& cluster, const std::string& name)
 {
     for (const LiveServer& member : cluster.prometheus)

@@ -1,7 +1,7 @@
 #include "alertmanager/notify/http_settings.h"
 
-#include "alertmanager/config/free_form_value.h"
 #include "alertmanager/notify/setting_values.h"
+#include "base/json.h"
 
 #include <initializer_list>
 #include <string_view>
@@ -138,7 +138,7 @@ std::optional<outbound::JwtBearerGrant> signedGrant(const Settings* settings)
     if (const auto* claims = block->anything("claims").object())
         for (const auto& [name, value] : *claims) {
             json::Writer writer;
-            writeFreeFormJson(writer, value);
+            json::writeFreeFormJson(writer, value);
             grant.claims[name] = writer.take();
         }
     return grant;

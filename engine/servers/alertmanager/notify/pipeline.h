@@ -88,7 +88,7 @@ public:
 private:
     friend class PipelineRun;
 
-    /// An integration of a receiver with what sends for it.
+    /// One integration of a receiver: its configuration, and the notifier that sends its messages.
     struct Integration {
         const IntegrationConfig* config;
         std::unique_ptr<Notifier> notifier;

@@ -1,6 +1,5 @@
 #include "alertmanager/api/v1/config_json.h"
 
-#include "alertmanager/config/free_form_value.h"
 #include "alertmanager/config/matcher_parser.h"
 #include "alertmanager/config/schema.h"
 #include "base/durations.h"
@@ -83,7 +82,7 @@ struct ValueWriter {
             (*this)(secret);
         writer.endArray();
     }
-    void operator()(const json::Value& value) const { writeFreeFormJson(writer, value); }
+    void operator()(const json::Value& value) const { json::writeFreeFormJson(writer, value); }
     void operator()(const SecretLists& lists) const
     {
         writer.beginObject();

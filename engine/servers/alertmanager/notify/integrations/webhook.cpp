@@ -1,11 +1,11 @@
 // JSON to a URL of the user's own. Source: Alertmanager 0.25 and 0.33, notify/webhook.
 
-#include "alertmanager/config/free_form_value.h"
 #include "alertmanager/notify/http_notifier.h"
 #include "alertmanager/notify/integrations/integrations.h"
 #include "alertmanager/notify/integrations/json_fields.h"
 #include "alertmanager/notify/message_data.h"
 #include "alertmanager/notify/templated_value.h"
+#include "base/json.h"
 #include "host/http/error_text.h"
 
 #include <algorithm>
@@ -26,7 +26,7 @@ private:
         HttpMessage message;
         if (const auto& payload = settings().anything("payload"); !payload.isNull()) {
             json::Writer json;
-            writeFreeFormJson(json, renderValue(payload, attempt.rendering));
+            json::writeFreeFormJson(json, renderValue(payload, attempt.rendering));
             if (const auto& error = attempt.rendering.error())
                 return refuse("failed to render custom payload: " + error->message);
             message.body = encoded(std::move(json));
