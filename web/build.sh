@@ -63,7 +63,7 @@ make_libraries() {
     for package in libyaml yaml-cpp xxhash protobuf snappy zlib libzip libzstd; do fetch_source $package; done
     fetch_source re2 bookworm # later versions depend on all of Abseil
     # --fresh: another source tree may have configured this folder
-    emcmake cmake --fresh -G Ninja -S web/libraries -B "$cache/build/libraries" -Wno-dev -D SOURCES="$cache/sources" \
+    emcmake cmake --fresh -G Ninja -S web/libraries -B "$cache/build/libraries" -Wno-author -D SOURCES="$cache/sources" \
         -D CMAKE_BUILD_TYPE=Release -D CMAKE_C_FLAGS_RELEASE=-O2 -D CMAKE_CXX_FLAGS_RELEASE=-O2 \
         -D CMAKE_INSTALL_PREFIX="$libraries" >/dev/null
     run_ninja "Compiling the libraries for WebAssembly" "$cache/build/libraries"
