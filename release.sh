@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Builds the release files from a clean clone. Run it on Debian 12, as root or with sudo available.
+# Builds the release files from a clean clone. Run it on Debian 12 with GCC 16 and CMake 4.4, as root or with sudo.
 #
 #   ./release.sh [FOLDER]    by default build/dist
 #
@@ -28,6 +28,7 @@ fail() {
 }
 [ "$(system_release)" = bookworm ] ||
     fail "Make a release on Debian 12. Programs from a later system would not start on that one."
+has_toolchain || fail "Making a release needs GCC 16 and CMake 4.4, or later versions."
 [ -e .git ] || fail "Make a release from a clone, so that it can name its commit."
 changed=$(git status --porcelain)
 [ -z "$changed" ] || fail "Commit or remove these changes first:"$'\n'"$changed"

@@ -19,7 +19,11 @@ function(halab_link_statically library)
 endfunction()
 
 if(HALAB_PORTABLE)
-    add_link_options(-static-libstdc++) # the systems that run the release have an older one
+    # The systems that run the release have an older C++ library, and a libgcc_s that lacks some of the arithmetic
+    # functions that ours calls. These come from libgcc.a. -static-libgcc would also add a second unwinder beside the
+    # one that Qt uses, so that an exception from Qt would abort the program.
+    add_link_options(-static-libstdc++)
+    string(APPEND CMAKE_CXX_STANDARD_LIBRARIES " -l:libstdc++.a -lgcc")
     halab_link_statically(yaml-cpp yaml-cpp)
     halab_link_statically(re2 PkgConfig::RE2)
     halab_link_statically(xxhash PkgConfig::XXHASH)
