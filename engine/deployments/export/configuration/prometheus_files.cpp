@@ -253,7 +253,7 @@ Status planPrometheusFiles(const deploy::Deployment& deployment, ExportPlan& pla
             servers.front()->name + ", but all pods of a kind use the same files.");
     const bool isShared = areEquivalent || plan.platform.isKubernetes;
     if (isShared)
-        servers.resize(1);
+        servers = {servers.front()};
     std::vector<PrometheusDraft> drafts;
     for (const deploy::DeployedServer* server : servers) {
         const std::string ownFolder = isShared ? "" : plan.prometheus.members[drafts.size()].name;
