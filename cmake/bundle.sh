@@ -48,10 +48,11 @@ bundle() {
         bundle_files "$root/lib/plugins/${plugin%/*}" "$libraries/qt6/plugins/$plugin"
     done
     bundle_files "$root/lib" "$libraries"/lib{ssl,crypto}.so.3 # Qt loads these at run time
+    # LD_LIBRARY_PATH selects Debian's libraries where a newer compiler has brought its own, such as libgomp.
     while read -r name path; do
         [ "$path" != not ] || { echo "There is no $name to put into the archive." >&2 && return 1; }
         [[ $name =~ $system_libraries ]] || bundle_files "$root/lib" "$path"
-    done < <(ldd "$root"/bin/* "${bundled_files[@]}" | awk '$2 == "=>" { print $1, $3 }' | sort -u)
+    done < <(LD_LIBRARY_PATH=$libraries ldd "$root"/bin/* "${bundled_files[@]}" | awk '$2 == "=>" { print $1, $3 }' | sort -u)
     # Unlike RUNPATH, RPATH also applies to the dependencies of libraries and plugins.
     # shellcheck disable=SC2016 # the dynamic loader expands $ORIGIN
     patchelf --force-rpath --set-rpath '$ORIGIN/../lib' "$root"/bin/*
