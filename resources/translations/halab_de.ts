@@ -15643,20 +15643,20 @@ hochverfügbar</translation>
         <translation>bis %1</translation>
     </message>
     <message>
-        <source>%1, %2 min over time</source>
-        <translation>%1, %2 min überzogen</translation>
-    </message>
-    <message>
-        <source>%1, %2</source>
-        <translation>%1, %2</translation>
-    </message>
-    <message>
-        <source>Next: %1, %2</source>
-        <translation>Danach: %1, %2</translation>
-    </message>
-    <message>
         <source>starts at %1</source>
         <translation>beginnt um %1</translation>
+    </message>
+    <message>
+        <source>%1 · %2 min over time</source>
+        <translation>%1 · %2 min überzogen</translation>
+    </message>
+    <message>
+        <source>%1 · %2</source>
+        <translation>%1 · %2</translation>
+    </message>
+    <message>
+        <source>Next: %1 · %2</source>
+        <translation>Danach: %1 · %2</translation>
     </message>
 </context>
 <context>
@@ -17470,6 +17470,78 @@ HA Lab hat keine Schrift, die sie drucken kann. Ein Bericht als Webseite behält
     <message>
         <source>&lt;table cellspacing=6&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Tab, Shift+Tab&lt;/b&gt;&lt;/td&gt;&lt;td&gt;next or previous control&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;F1, Shift+F1&lt;/b&gt;&lt;/td&gt;&lt;td&gt;say where you are; show this list&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;F6, Shift+F6&lt;/b&gt;&lt;/td&gt;&lt;td&gt;next or previous pane&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;F7&lt;/b&gt;&lt;/td&gt;&lt;td&gt;in an exercise: show or hide the details&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Arrows&lt;/b&gt;&lt;/td&gt;&lt;td&gt;in the topology: select a node; in tabs: change the page&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;M&lt;/b&gt; or the menu key&lt;/td&gt;&lt;td&gt;actions for the node: stop, kill, pause, start&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;L, G&lt;/b&gt;&lt;/td&gt;&lt;td&gt;in the topology: select the node&apos;s next link; the next machine or zone&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;+ − 0&lt;/b&gt;&lt;/td&gt;&lt;td&gt;in the topology: zoom in, zoom out, fit&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Delete&lt;/b&gt;&lt;/td&gt;&lt;td&gt;stop the node; in your own cluster: remove the node or link&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Esc&lt;/b&gt;&lt;/td&gt;&lt;td&gt;in the topology: deselect the node&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+L&lt;/b&gt;&lt;/td&gt;&lt;td&gt;diagram or table&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+1 to 4&lt;/b&gt;&lt;/td&gt;&lt;td&gt;topology, node, sequence, events&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Shift+E&lt;/b&gt;&lt;/td&gt;&lt;td&gt;query a Prometheus&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl and + − 0&lt;/b&gt;&lt;/td&gt;&lt;td&gt;larger, smaller, normal text&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;F9&lt;/b&gt; or Ctrl+E&lt;/td&gt;&lt;td&gt;solve this step&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Space&lt;/b&gt;&lt;/td&gt;&lt;td&gt;pause or continue&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Alt+End&lt;/b&gt;&lt;/td&gt;&lt;td&gt;return from the past to live&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+G&lt;/b&gt;&lt;/td&gt;&lt;td&gt;in the past of a simulated lab: continue from here&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+.&lt;/b&gt;&lt;/td&gt;&lt;td&gt;run to the next event and pause there&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Shift+N, D, K&lt;/b&gt;&lt;/td&gt;&lt;td&gt;run until a notification is sent, an Alertmanager decides, or a check passes or fails&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Shift+A&lt;/b&gt;&lt;/td&gt;&lt;td&gt;replay the last packet slowly&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+R&lt;/b&gt;&lt;/td&gt;&lt;td&gt;start over&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+F&lt;/b&gt;&lt;/td&gt;&lt;td&gt;search the exercises; in a lab: filter the events&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Alt+Left, Alt+Right&lt;/b&gt;&lt;/td&gt;&lt;td&gt;go back; open the next exercise&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+N, Ctrl+O&lt;/b&gt;&lt;/td&gt;&lt;td&gt;your own cluster: build one; open its files&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Insert, F8, Ctrl+Shift+F&lt;/b&gt;&lt;/td&gt;&lt;td&gt;in your own cluster: add a node, go to the next finding, fire an alert&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;C, F2, Ctrl+C, Ctrl+V, Ctrl+Z&lt;/b&gt;&lt;/td&gt;&lt;td&gt;in your own cluster: add a link, rename, copy, paste a replica, undo&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;X, Ctrl+A&lt;/b&gt;&lt;/td&gt;&lt;td&gt;in your own cluster: select another card, select all cards&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+S&lt;/b&gt;&lt;/td&gt;&lt;td&gt;save your own cluster as a lab folder&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;F5&lt;/b&gt;&lt;/td&gt;&lt;td&gt;present the lab on a projector; Space or a clicker continues, N shows the notes&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+T&lt;/b&gt;&lt;/td&gt;&lt;td&gt;light or dark&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+D&lt;/b&gt;&lt;/td&gt;&lt;td&gt;drill the cluster: try each failure&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Shift+S&lt;/b&gt;&lt;/td&gt;&lt;td&gt;export the lab for real servers&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Alt+S, Ctrl+Alt+O&lt;/b&gt;&lt;/td&gt;&lt;td&gt;save a recording of the run; open a recording&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Alt+R&lt;/b&gt;&lt;/td&gt;&lt;td&gt;save a report of the run&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Shift+O&lt;/b&gt;&lt;/td&gt;&lt;td&gt;open a folder with configuration files or a lab&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Shift+W&lt;/b&gt;&lt;/td&gt;&lt;td&gt;explain why notifications were sent or not&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Shift+L&lt;/b&gt;&lt;/td&gt;&lt;td&gt;explain notifications from the logs of your own Alertmanagers&lt;/td&gt;&lt;/tr&gt;&lt;/table&gt;</source>
         <translation>&lt;table cellspacing=6&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Tab, Umschalt+Tab&lt;/b&gt;&lt;/td&gt;&lt;td&gt;nächstes oder voriges Element&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;F1, Umschalt+F1&lt;/b&gt;&lt;/td&gt;&lt;td&gt;sagen, wo du bist; diese Liste zeigen&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;F6, Umschalt+F6&lt;/b&gt;&lt;/td&gt;&lt;td&gt;nächster oder voriger Bereich&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;F7&lt;/b&gt;&lt;/td&gt;&lt;td&gt;in einer Übung: Details ein- oder ausblenden&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Pfeile&lt;/b&gt;&lt;/td&gt;&lt;td&gt;in der Topologie: Knoten wählen; in Reitern: Seite wechseln&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;M&lt;/b&gt; oder die Menütaste&lt;/td&gt;&lt;td&gt;Aktionen für den Knoten: stoppen, abschießen, anhalten, starten&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;L, G&lt;/b&gt;&lt;/td&gt;&lt;td&gt;in der Topologie: die nächste Verbindung des Knotens wählen; die nächste Maschine oder Zone&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;+ − 0&lt;/b&gt;&lt;/td&gt;&lt;td&gt;in der Topologie: vergrößern, verkleinern, einpassen&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Entf&lt;/b&gt;&lt;/td&gt;&lt;td&gt;den Knoten stoppen; im eigenen Cluster: Knoten oder Verbindung entfernen&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Esc&lt;/b&gt;&lt;/td&gt;&lt;td&gt;in der Topologie: die Auswahl des Knotens aufheben&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Strg+L&lt;/b&gt;&lt;/td&gt;&lt;td&gt;Schaubild oder Tabelle&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Strg+1 bis 4&lt;/b&gt;&lt;/td&gt;&lt;td&gt;Topologie, Knoten, Ablauf, Ereignisse&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Strg+Umschalt+E&lt;/b&gt;&lt;/td&gt;&lt;td&gt;einen Prometheus abfragen&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Strg und + − 0&lt;/b&gt;&lt;/td&gt;&lt;td&gt;größerer, kleinerer, normaler Text&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;F9&lt;/b&gt; oder Strg+E&lt;/td&gt;&lt;td&gt;diesen Schritt lösen&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Strg+Leertaste&lt;/b&gt;&lt;/td&gt;&lt;td&gt;anhalten oder fortsetzen&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Alt+Ende&lt;/b&gt;&lt;/td&gt;&lt;td&gt;aus der Vergangenheit zurück zu live&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Strg+G&lt;/b&gt;&lt;/td&gt;&lt;td&gt;in der Vergangenheit eines simulierten Labs: von hier weitermachen&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Strg+.&lt;/b&gt;&lt;/td&gt;&lt;td&gt;bis zum nächsten Ereignis laufen und dort anhalten&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Strg+Umschalt+N, D, K&lt;/b&gt;&lt;/td&gt;&lt;td&gt;laufen, bis eine Benachrichtigung gesendet wird, ein Alertmanager entscheidet oder eine Prüfung feststeht&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Strg+Umschalt+A&lt;/b&gt;&lt;/td&gt;&lt;td&gt;das letzte Paket noch einmal langsam zeigen&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Strg+R&lt;/b&gt;&lt;/td&gt;&lt;td&gt;von vorn beginnen&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Strg+F&lt;/b&gt;&lt;/td&gt;&lt;td&gt;die Übungen durchsuchen; in einem Lab: die Ereignisse filtern&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Alt+Links, Alt+Rechts&lt;/b&gt;&lt;/td&gt;&lt;td&gt;zurück; die nächste Übung öffnen&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Strg+N, Strg+O&lt;/b&gt;&lt;/td&gt;&lt;td&gt;eigener Cluster: einen bauen; seine Dateien öffnen&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Einfg, F8, Strg+Umschalt+F&lt;/b&gt;&lt;/td&gt;&lt;td&gt;im eigenen Cluster: Knoten hinzufügen, zum nächsten Befund, Alarm auslösen&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;C, F2, Strg+C, Strg+V, Strg+Z&lt;/b&gt;&lt;/td&gt;&lt;td&gt;im eigenen Cluster: Verbindung hinzufügen, umbenennen, kopieren, Replikat einfügen, rückgängig&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;X, Strg+A&lt;/b&gt;&lt;/td&gt;&lt;td&gt;im eigenen Cluster: eine weitere Karte auswählen, alle Karten auswählen&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Strg+S&lt;/b&gt;&lt;/td&gt;&lt;td&gt;den eigenen Cluster als Lab-Ordner speichern&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;F5&lt;/b&gt;&lt;/td&gt;&lt;td&gt;das Lab auf einem Projektor zeigen; Leertaste oder Presenter macht weiter, N zeigt die Notizen&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Strg+T&lt;/b&gt;&lt;/td&gt;&lt;td&gt;hell oder dunkel&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Strg+D&lt;/b&gt;&lt;/td&gt;&lt;td&gt;Ausfalltest des Clusters: jeden Ausfall durchspielen&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Strg+Umschalt+S&lt;/b&gt;&lt;/td&gt;&lt;td&gt;das Lab für echte Server exportieren&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Strg+Alt+S, Strg+Alt+O&lt;/b&gt;&lt;/td&gt;&lt;td&gt;eine Aufzeichnung des Laufs speichern; eine Aufzeichnung öffnen&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Strg+Alt+R&lt;/b&gt;&lt;/td&gt;&lt;td&gt;einen Bericht über den Lauf speichern&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Strg+Umschalt+O&lt;/b&gt;&lt;/td&gt;&lt;td&gt;einen Ordner mit Konfigurationsdateien oder einem Lab öffnen&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Strg+Umschalt+W&lt;/b&gt;&lt;/td&gt;&lt;td&gt;erklären, warum Benachrichtigungen kamen oder ausblieben&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Strg+Umschalt+L&lt;/b&gt;&lt;/td&gt;&lt;td&gt;Benachrichtigungen aus den Logs deiner eigenen Alertmanager erklären&lt;/td&gt;&lt;/tr&gt;&lt;/table&gt;</translation>
+    </message>
+    <message>
+        <source>The board of incidents. Each case is a cluster with a hidden fault.</source>
+        <translation>Die Tafel der Vorfälle. Jeder Fall ist ein Cluster mit einem versteckten Fehler.</translation>
+    </message>
+    <message>
+        <source>Choose a case, repair its cause, and point to the evidence.</source>
+        <translation>Wähle einen Fall, behebe seine Ursache und zeige den Beleg.</translation>
+    </message>
+    <message>
+        <source>Start with a case that you have not solved. Alt+Left goes back.</source>
+        <translation>Beginne mit einem Fall, den du noch nicht gelöst hast. Alt+Links geht zurück.</translation>
+    </message>
+    <message>
+        <source>A recording of a lab and its whole run.</source>
+        <translation>Die Aufzeichnung eines Labs mit seinem ganzen Lauf.</translation>
+    </message>
+    <message>
+        <source>Go to any moment, and select a node to see its state at that time.</source>
+        <translation>Geh zu einem beliebigen Moment und wähle einen Knoten, um seinen damaligen Zustand zu sehen.</translation>
+    </message>
+    <message>
+        <source>Choose an event to go to its moment. Alt+Left goes back.</source>
+        <translation>Wähle ein Ereignis, um zu seinem Moment zu gehen. Alt+Links geht zurück.</translation>
+    </message>
+    <message>
+        <source>Your running servers, as HA Lab sees them from outside.</source>
+        <translation>Deine laufenden Server, wie HA Lab sie von außen sieht.</translation>
+    </message>
+    <message>
+        <source>Select a server to see its alerts and its configuration.</source>
+        <translation>Wähle einen Server, um seine Alarme und seine Konfiguration zu sehen.</translation>
+    </message>
+    <message>
+        <source>HA Lab reads from the servers, and changes nothing.</source>
+        <translation>HA Lab liest von den Servern und ändert nichts.</translation>
+    </message>
+    <message>
+        <source>Ctrl+D drills a simulated copy of the cluster. Alt+Left goes back.</source>
+        <translation>Strg+D macht einen Ausfalltest mit einer simulierten Kopie des Clusters. Alt+Links geht zurück.</translation>
+    </message>
+    <message>
+        <source>A patch that adds the second servers to your own files.</source>
+        <translation>Ein Patch, der deinen eigenen Dateien die zweiten Server hinzufügt.</translation>
+    </message>
+    <message>
+        <source>Choose where the second servers run, and read the changed lines.</source>
+        <translation>Wähle, wo die zweiten Server laufen, und lies die geänderten Zeilen.</translation>
+    </message>
+    <message>
+        <source>HA Lab tests the pair in a simulation.</source>
+        <translation>HA Lab testet das Paar in einer Simulation.</translation>
+    </message>
+    <message>
+        <source>When the test has passed, press “Change my files”. Alt+Left goes back.</source>
+        <translation>Wenn der Test bestanden ist, drück „Meine Dateien ändern“. Alt+Links geht zurück.</translation>
+    </message>
+    <message>
+        <source>Your class: how far each student is, and who is stuck.</source>
+        <translation>Deine Klasse: wie weit alle sind und wer feststeckt.</translation>
+    </message>
+    <message>
+        <source>Choose a student to see their lab. Ctrl+L shows the class as a table.</source>
+        <translation>Wähle eine Person, um ihr Lab zu sehen. Strg+L zeigt die Klasse als Tabelle.</translation>
+    </message>
+    <message>
+        <source>The students&apos; labs report their progress to this page.</source>
+        <translation>Die Labs der Studierenden melden dieser Seite ihren Fortschritt.</translation>
+    </message>
+    <message>
+        <source>Help those who are stuck, or choose the next exercise.</source>
+        <translation>Hilf denen, die feststecken, oder wähle die nächste Übung.</translation>
     </message>
 </context>
 <context>

@@ -14864,7 +14864,7 @@ en haute disponibilité</translation>
     </message>
     <message>
         <source>The delay:</source>
-        <translation>Le délai :</translation>
+        <translation>Le délai&#xa0;:</translation>
     </message>
     <message>
         <source>the service at a secret URL</source>
@@ -15643,20 +15643,20 @@ en haute disponibilité</translation>
         <translation>jusqu’à %1</translation>
     </message>
     <message>
-        <source>%1, %2 min over time</source>
-        <translation>%1, %2 min de retard</translation>
-    </message>
-    <message>
-        <source>%1, %2</source>
-        <translation>%1, %2</translation>
-    </message>
-    <message>
-        <source>Next: %1, %2</source>
-        <translation>Ensuite : %1, %2</translation>
-    </message>
-    <message>
         <source>starts at %1</source>
         <translation>commence à %1</translation>
+    </message>
+    <message>
+        <source>%1 · %2 min over time</source>
+        <translation>%1 · %2 min de retard</translation>
+    </message>
+    <message>
+        <source>%1 · %2</source>
+        <translation>%1 · %2</translation>
+    </message>
+    <message>
+        <source>Next: %1 · %2</source>
+        <translation>Ensuite&#xa0;: %1 · %2</translation>
     </message>
 </context>
 <context>
@@ -17470,6 +17470,78 @@ HA Lab n&apos;a pas de police capable de les imprimer. Un rapport sous forme de 
     <message>
         <source>&lt;table cellspacing=6&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Tab, Shift+Tab&lt;/b&gt;&lt;/td&gt;&lt;td&gt;next or previous control&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;F1, Shift+F1&lt;/b&gt;&lt;/td&gt;&lt;td&gt;say where you are; show this list&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;F6, Shift+F6&lt;/b&gt;&lt;/td&gt;&lt;td&gt;next or previous pane&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;F7&lt;/b&gt;&lt;/td&gt;&lt;td&gt;in an exercise: show or hide the details&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Arrows&lt;/b&gt;&lt;/td&gt;&lt;td&gt;in the topology: select a node; in tabs: change the page&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;M&lt;/b&gt; or the menu key&lt;/td&gt;&lt;td&gt;actions for the node: stop, kill, pause, start&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;L, G&lt;/b&gt;&lt;/td&gt;&lt;td&gt;in the topology: select the node&apos;s next link; the next machine or zone&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;+ − 0&lt;/b&gt;&lt;/td&gt;&lt;td&gt;in the topology: zoom in, zoom out, fit&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Delete&lt;/b&gt;&lt;/td&gt;&lt;td&gt;stop the node; in your own cluster: remove the node or link&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Esc&lt;/b&gt;&lt;/td&gt;&lt;td&gt;in the topology: deselect the node&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+L&lt;/b&gt;&lt;/td&gt;&lt;td&gt;diagram or table&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+1 to 4&lt;/b&gt;&lt;/td&gt;&lt;td&gt;topology, node, sequence, events&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Shift+E&lt;/b&gt;&lt;/td&gt;&lt;td&gt;query a Prometheus&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl and + − 0&lt;/b&gt;&lt;/td&gt;&lt;td&gt;larger, smaller, normal text&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;F9&lt;/b&gt; or Ctrl+E&lt;/td&gt;&lt;td&gt;solve this step&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Space&lt;/b&gt;&lt;/td&gt;&lt;td&gt;pause or continue&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Alt+End&lt;/b&gt;&lt;/td&gt;&lt;td&gt;return from the past to live&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+G&lt;/b&gt;&lt;/td&gt;&lt;td&gt;in the past of a simulated lab: continue from here&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+.&lt;/b&gt;&lt;/td&gt;&lt;td&gt;run to the next event and pause there&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Shift+N, D, K&lt;/b&gt;&lt;/td&gt;&lt;td&gt;run until a notification is sent, an Alertmanager decides, or a check passes or fails&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Shift+A&lt;/b&gt;&lt;/td&gt;&lt;td&gt;replay the last packet slowly&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+R&lt;/b&gt;&lt;/td&gt;&lt;td&gt;start over&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+F&lt;/b&gt;&lt;/td&gt;&lt;td&gt;search the exercises; in a lab: filter the events&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Alt+Left, Alt+Right&lt;/b&gt;&lt;/td&gt;&lt;td&gt;go back; open the next exercise&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+N, Ctrl+O&lt;/b&gt;&lt;/td&gt;&lt;td&gt;your own cluster: build one; open its files&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Insert, F8, Ctrl+Shift+F&lt;/b&gt;&lt;/td&gt;&lt;td&gt;in your own cluster: add a node, go to the next finding, fire an alert&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;C, F2, Ctrl+C, Ctrl+V, Ctrl+Z&lt;/b&gt;&lt;/td&gt;&lt;td&gt;in your own cluster: add a link, rename, copy, paste a replica, undo&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;X, Ctrl+A&lt;/b&gt;&lt;/td&gt;&lt;td&gt;in your own cluster: select another card, select all cards&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+S&lt;/b&gt;&lt;/td&gt;&lt;td&gt;save your own cluster as a lab folder&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;F5&lt;/b&gt;&lt;/td&gt;&lt;td&gt;present the lab on a projector; Space or a clicker continues, N shows the notes&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+T&lt;/b&gt;&lt;/td&gt;&lt;td&gt;light or dark&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+D&lt;/b&gt;&lt;/td&gt;&lt;td&gt;drill the cluster: try each failure&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Shift+S&lt;/b&gt;&lt;/td&gt;&lt;td&gt;export the lab for real servers&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Alt+S, Ctrl+Alt+O&lt;/b&gt;&lt;/td&gt;&lt;td&gt;save a recording of the run; open a recording&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Alt+R&lt;/b&gt;&lt;/td&gt;&lt;td&gt;save a report of the run&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Shift+O&lt;/b&gt;&lt;/td&gt;&lt;td&gt;open a folder with configuration files or a lab&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Shift+W&lt;/b&gt;&lt;/td&gt;&lt;td&gt;explain why notifications were sent or not&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Shift+L&lt;/b&gt;&lt;/td&gt;&lt;td&gt;explain notifications from the logs of your own Alertmanagers&lt;/td&gt;&lt;/tr&gt;&lt;/table&gt;</source>
         <translation>&lt;table cellspacing=6&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Tab, Maj+Tab&lt;/b&gt;&lt;/td&gt;&lt;td&gt;élément suivant ou précédent&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;F1, Maj+F1&lt;/b&gt;&lt;/td&gt;&lt;td&gt;dire où vous êtes ; afficher cette liste&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;F6, Maj+F6&lt;/b&gt;&lt;/td&gt;&lt;td&gt;volet suivant ou précédent&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;F7&lt;/b&gt;&lt;/td&gt;&lt;td&gt;dans un exercice : afficher ou masquer les détails&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Flèches&lt;/b&gt;&lt;/td&gt;&lt;td&gt;dans la topologie : choisir un nœud ; dans les onglets : changer de page&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;M&lt;/b&gt; ou la touche Menu&lt;/td&gt;&lt;td&gt;actions sur le nœud : arrêter, tuer, suspendre, démarrer&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;L, G&lt;/b&gt;&lt;/td&gt;&lt;td&gt;dans la topologie : choisir le lien suivant du nœud ; la machine ou la zone suivante&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;+ − 0&lt;/b&gt;&lt;/td&gt;&lt;td&gt;dans la topologie : agrandir, réduire, ajuster&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Suppr&lt;/b&gt;&lt;/td&gt;&lt;td&gt;arrêter le nœud&#xa0;; dans votre cluster&#xa0;: retirer le nœud ou la liaison&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Échap&lt;/b&gt;&lt;/td&gt;&lt;td&gt;dans la topologie : désélectionner le nœud&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+L&lt;/b&gt;&lt;/td&gt;&lt;td&gt;diagramme ou tableau&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+1 à 4&lt;/b&gt;&lt;/td&gt;&lt;td&gt;topologie, nœud, séquence, événements&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Maj+E&lt;/b&gt;&lt;/td&gt;&lt;td&gt;interroger un Prometheus&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl et + − 0&lt;/b&gt;&lt;/td&gt;&lt;td&gt;texte plus grand, plus petit, normal&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;F9&lt;/b&gt; ou Ctrl+E&lt;/td&gt;&lt;td&gt;résoudre cette étape&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Espace&lt;/b&gt;&lt;/td&gt;&lt;td&gt;suspendre ou continuer&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Alt+Fin&lt;/b&gt;&lt;/td&gt;&lt;td&gt;revenir du passé au direct&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+G&lt;/b&gt;&lt;/td&gt;&lt;td&gt;dans le passé d&apos;un lab simulé : continuer à partir d&apos;ici&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+.&lt;/b&gt;&lt;/td&gt;&lt;td&gt;avancer jusqu&apos;à l&apos;événement suivant et s&apos;y arrêter&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Maj+N, D, K&lt;/b&gt;&lt;/td&gt;&lt;td&gt;avancer jusqu&apos;à l&apos;envoi d&apos;une notification, la décision d&apos;un Alertmanager ou le résultat d&apos;un contrôle&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Maj+A&lt;/b&gt;&lt;/td&gt;&lt;td&gt;remontrer lentement le dernier paquet&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+R&lt;/b&gt;&lt;/td&gt;&lt;td&gt;recommencer&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+F&lt;/b&gt;&lt;/td&gt;&lt;td&gt;chercher dans les exercices ; dans un lab : filtrer les événements&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Alt+Gauche, Alt+Droite&lt;/b&gt;&lt;/td&gt;&lt;td&gt;revenir en arrière ; ouvrir l&apos;exercice suivant&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+N, Ctrl+O&lt;/b&gt;&lt;/td&gt;&lt;td&gt;votre propre cluster : en construire un ; ouvrir ses fichiers&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Inser, F8, Ctrl+Maj+F&lt;/b&gt;&lt;/td&gt;&lt;td&gt;dans votre propre cluster : ajouter un nœud, aller à la remarque suivante, déclencher une alerte&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;C, F2, Ctrl+C, Ctrl+V, Ctrl+Z&lt;/b&gt;&lt;/td&gt;&lt;td&gt;dans votre cluster&#xa0;: ajouter une liaison, renommer, copier, coller un réplica, annuler&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;X, Ctrl+A&lt;/b&gt;&lt;/td&gt;&lt;td&gt;dans votre propre cluster : sélectionner une autre carte, toutes les cartes&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+S&lt;/b&gt;&lt;/td&gt;&lt;td&gt;enregistrer votre propre cluster comme dossier de lab&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;F5&lt;/b&gt;&lt;/td&gt;&lt;td&gt;présenter le lab au projecteur ; Espace ou une télécommande continue, N affiche les notes&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+T&lt;/b&gt;&lt;/td&gt;&lt;td&gt;clair ou sombre&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+D&lt;/b&gt;&lt;/td&gt;&lt;td&gt;tester le cluster : essayer chaque panne&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Maj+S&lt;/b&gt;&lt;/td&gt;&lt;td&gt;exporter le lab pour de vrais serveurs&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Alt+S, Ctrl+Alt+O&lt;/b&gt;&lt;/td&gt;&lt;td&gt;enregistrer l&apos;exécution ; ouvrir un enregistrement&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Alt+R&lt;/b&gt;&lt;/td&gt;&lt;td&gt;enregistrer un rapport sur l&apos;exécution&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Maj+O&lt;/b&gt;&lt;/td&gt;&lt;td&gt;ouvrir un dossier de fichiers de configuration ou de lab&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Maj+W&lt;/b&gt;&lt;/td&gt;&lt;td&gt;expliquer pourquoi des notifications ont été envoyées ou non&lt;/td&gt;&lt;/tr&gt;&lt;tr&gt;&lt;td&gt;&lt;b&gt;Ctrl+Maj+L&lt;/b&gt;&lt;/td&gt;&lt;td&gt;expliquer des notifications à partir des journaux de vos propres Alertmanagers&lt;/td&gt;&lt;/tr&gt;&lt;/table&gt;</translation>
+    </message>
+    <message>
+        <source>The board of incidents. Each case is a cluster with a hidden fault.</source>
+        <translation>Le tableau des incidents. Chaque cas est un cluster avec un défaut caché.</translation>
+    </message>
+    <message>
+        <source>Choose a case, repair its cause, and point to the evidence.</source>
+        <translation>Choisissez un cas, réparez sa cause et montrez la preuve.</translation>
+    </message>
+    <message>
+        <source>Start with a case that you have not solved. Alt+Left goes back.</source>
+        <translation>Commencez par un cas que vous n’avez pas résolu. Alt+Gauche revient en arrière.</translation>
+    </message>
+    <message>
+        <source>A recording of a lab and its whole run.</source>
+        <translation>L’enregistrement d’un lab et de toute son exécution.</translation>
+    </message>
+    <message>
+        <source>Go to any moment, and select a node to see its state at that time.</source>
+        <translation>Allez à un moment quelconque et sélectionnez un nœud pour voir son état à cet instant.</translation>
+    </message>
+    <message>
+        <source>Choose an event to go to its moment. Alt+Left goes back.</source>
+        <translation>Choisissez un événement pour aller à son moment. Alt+Gauche revient en arrière.</translation>
+    </message>
+    <message>
+        <source>Your running servers, as HA Lab sees them from outside.</source>
+        <translation>Vos serveurs en marche, tels que HA Lab les voit de l’extérieur.</translation>
+    </message>
+    <message>
+        <source>Select a server to see its alerts and its configuration.</source>
+        <translation>Sélectionnez un serveur pour voir ses alertes et sa configuration.</translation>
+    </message>
+    <message>
+        <source>HA Lab reads from the servers, and changes nothing.</source>
+        <translation>HA Lab lit les serveurs et ne modifie rien.</translation>
+    </message>
+    <message>
+        <source>Ctrl+D drills a simulated copy of the cluster. Alt+Left goes back.</source>
+        <translation>Ctrl+D lance un test de pannes sur une copie simulée du cluster. Alt+Gauche revient en arrière.</translation>
+    </message>
+    <message>
+        <source>A patch that adds the second servers to your own files.</source>
+        <translation>Un patch qui ajoute les seconds serveurs à vos propres fichiers.</translation>
+    </message>
+    <message>
+        <source>Choose where the second servers run, and read the changed lines.</source>
+        <translation>Choisissez où tournent les seconds serveurs et lisez les lignes modifiées.</translation>
+    </message>
+    <message>
+        <source>HA Lab tests the pair in a simulation.</source>
+        <translation>HA Lab teste la paire dans une simulation.</translation>
+    </message>
+    <message>
+        <source>When the test has passed, press “Change my files”. Alt+Left goes back.</source>
+        <translation>Quand le test a réussi, appuyez sur «&#xa0;Modifier mes fichiers&#xa0;». Alt+Gauche revient en arrière.</translation>
+    </message>
+    <message>
+        <source>Your class: how far each student is, and who is stuck.</source>
+        <translation>Votre classe&#xa0;: où en est chaque étudiant, et qui est bloqué.</translation>
+    </message>
+    <message>
+        <source>Choose a student to see their lab. Ctrl+L shows the class as a table.</source>
+        <translation>Choisissez un étudiant pour voir son lab. Ctrl+L affiche la classe sous forme de tableau.</translation>
+    </message>
+    <message>
+        <source>The students&apos; labs report their progress to this page.</source>
+        <translation>Les labs des étudiants signalent leur progression à cette page.</translation>
+    </message>
+    <message>
+        <source>Help those who are stuck, or choose the next exercise.</source>
+        <translation>Aidez ceux qui sont bloqués, ou choisissez l’exercice suivant.</translation>
     </message>
 </context>
 <context>

@@ -6,6 +6,7 @@
 #include "gui/shell/clusters/lab_drill.h"
 #include "gui/shell/clusters/lab_export.h"
 #include "gui/shell/clusters/running_clusters.h"
+#include "gui/shell/menus/help.h"
 #include "gui/shell/menus/main_menu.h"
 #include "gui/shell/page_kind.h"
 #include "gui/shell/teaching.h"
@@ -22,6 +23,7 @@
 #include <QDesktopServices>
 #include <QDialog>
 #include <QMenuBar>
+#include <QPlainTextEdit>
 #include <QSpinBox>
 
 using namespace halab;
@@ -225,6 +227,10 @@ private Q_SLOTS:
             if (!tester->returnToPage())
                 reopen();
         }
+
+        showHelpForCurrentPage(tester->window().pages(), tester->window().labOpener());
+        const QString help = tester->window().findChild<QDialog*>("here")->findChild<QPlainTextEdit*>()->toPlainText();
+        QVERIFY2(help.contains("The course has") == (PageKind(kind) == PageKind::Start), qPrintable(help));
 
         findEntry("&Manual")->trigger();
         const auto* manual = tester->window().findChild<ManualView*>();

@@ -5,14 +5,11 @@
 #include "gui/kit/platform/keys.h"
 #include "gui/kit/widgets/message.h"
 #include "gui/kit/widgets/text/markup.h"
-#include "gui/operate/cluster/cluster_page.h"
-#include "gui/operate/drill/drill_page.h"
-#include "gui/operate/export/export_page.h"
 #include "gui/shell/lab_page.h"
 #include "gui/shell/opening/lab_opener.h"
+#include "gui/shell/page_kind.h"
 #include "gui/shell/window_pages.h"
 #include "gui/views/accessibility/context_help.h"
-#include "gui/views/story/story_page.h"
 
 #include <QCoreApplication>
 #include <QRegularExpression>
@@ -25,31 +22,8 @@ struct WindowHelp {
     Q_DECLARE_TR_FUNCTIONS(WindowHelp)
 };
 
-/// Returns the F1 help for a page other than a running lab.
-ContextHelp contextHelpOutsideLab(const QWidget* page, const QList<LabInfo>& labs)
+ContextHelp contextHelpForCourse(const QList<LabInfo>& labs)
 {
-    if (qobject_cast<const ExportPage*>(page))
-        return {.overview = WindowHelp::tr("The configuration files of this lab, adapted to real servers."),
-            .availableActions = WindowHelp::tr("Answer the questions, save the files, and follow the overview."),
-            .currentActivity = WindowHelp::tr("The lab is paused."),
-            .nextSteps = WindowHelp::tr("Ctrl+S saves the files. Alt+Left goes back to the lab.")};
-    if (qobject_cast<const DrillPage*>(page))
-        return {.overview = WindowHelp::tr("A drill: each failure of the cluster, and the promises that it breaks."),
-            .availableActions = WindowHelp::tr("Choose a cell of the table to read what happens, why, and what helps."),
-            .currentActivity = WindowHelp::tr("The drill runs on a simulated copy of the cluster."),
-            .nextSteps = WindowHelp::tr("F8 goes to the next finding. Alt+Left goes back.")};
-    if (qobject_cast<const StoryPage*>(page))
-        return {.overview = WindowHelp::tr(
-                    "For each group of alerts: why its notification was sent once, twice or not at all."),
-            .availableActions = WindowHelp::tr("Choose a group. The table shows what happened to its alerts."),
-            .currentActivity = WindowHelp::tr("Nothing. This page explains what has already happened."),
-            .nextSteps = WindowHelp::tr("Press Enter on a row to see that moment in the lab. Alt+Left goes back.")};
-    if (qobject_cast<const ClusterPage*>(page))
-        return {.overview = WindowHelp::tr("The start page for your own cluster."),
-            .availableActions =
-                WindowHelp::tr("Choose how many servers of each kind you want, or open your configuration files."),
-            .currentActivity = WindowHelp::tr("Nothing is running yet."),
-            .nextSteps = WindowHelp::tr("Press Start. Alt+Left goes back to the exercises.")};
     int done = 0, exercises = 0, challenges = 0;
     for (const auto& lab : labs) {
         done += int(lab.isInCourse() && LabProgress::load(lab.id).finished);
@@ -65,6 +39,66 @@ ContextHelp contextHelpOutsideLab(const QWidget* page, const QList<LabInfo>& lab
         .nextSteps = WindowHelp::tr("Press the first button on the page to continue the course.")};
 }
 
+/// Returns the F1 help for a page other than a running lab.
+ContextHelp contextHelpOutsideLab(PageKind kind, const QList<LabInfo>& labs)
+{
+    switch (kind) {
+    case PageKind::Export:
+        return {.overview = WindowHelp::tr("The configuration files of this lab, adapted to real servers."),
+            .availableActions = WindowHelp::tr("Answer the questions, save the files, and follow the overview."),
+            .currentActivity = WindowHelp::tr("The lab is paused."),
+            .nextSteps = WindowHelp::tr("Ctrl+S saves the files. Alt+Left goes back to the lab.")};
+    case PageKind::Drill:
+        return {.overview = WindowHelp::tr("A drill: each failure of the cluster, and the promises that it breaks."),
+            .availableActions = WindowHelp::tr("Choose a cell of the table to read what happens, why, and what helps."),
+            .currentActivity = WindowHelp::tr("The drill runs on a simulated copy of the cluster."),
+            .nextSteps = WindowHelp::tr("F8 goes to the next finding. Alt+Left goes back.")};
+    case PageKind::Explanation:
+        return {.overview = WindowHelp::tr(
+                    "For each group of alerts: why its notification was sent once, twice or not at all."),
+            .availableActions = WindowHelp::tr("Choose a group. The table shows what happened to its alerts."),
+            .currentActivity = WindowHelp::tr("Nothing. This page explains what has already happened."),
+            .nextSteps = WindowHelp::tr("Press Enter on a row to see that moment in the lab. Alt+Left goes back.")};
+    case PageKind::NewCluster:
+        return {.overview = WindowHelp::tr("The start page for your own cluster."),
+            .availableActions =
+                WindowHelp::tr("Choose how many servers of each kind you want, or open your configuration files."),
+            .currentActivity = WindowHelp::tr("Nothing is running yet."),
+            .nextSteps = WindowHelp::tr("Press Start. Alt+Left goes back to the exercises.")};
+    case PageKind::IncidentBoard:
+        return {.overview = WindowHelp::tr("The board of incidents. Each case is a cluster with a hidden fault."),
+            .availableActions = WindowHelp::tr("Choose a case, repair its cause, and point to the evidence."),
+            .currentActivity = WindowHelp::tr("Nothing is running yet."),
+            .nextSteps = WindowHelp::tr("Start with a case that you have not solved. Alt+Left goes back.")};
+    case PageKind::Recording:
+        return {.overview = WindowHelp::tr("A recording of a lab and its whole run."),
+            .availableActions = WindowHelp::tr("Go to any moment, and select a node to see its state at that time."),
+            .currentActivity = WindowHelp::tr("Nothing. This page explains what has already happened."),
+            .nextSteps = WindowHelp::tr("Choose an event to go to its moment. Alt+Left goes back.")};
+    case PageKind::LiveCluster:
+        return {.overview = WindowHelp::tr("Your running servers, as HA Lab sees them from outside."),
+            .availableActions = WindowHelp::tr("Select a server to see its alerts and its configuration."),
+            .currentActivity = WindowHelp::tr("HA Lab reads from the servers, and changes nothing."),
+            .nextSteps = WindowHelp::tr("Ctrl+D drills a simulated copy of the cluster. Alt+Left goes back.")};
+    case PageKind::Pair:
+        return {.overview = WindowHelp::tr("A patch that adds the second servers to your own files."),
+            .availableActions = WindowHelp::tr("Choose where the second servers run, and read the changed lines."),
+            .currentActivity = WindowHelp::tr("HA Lab tests the pair in a simulation."),
+            .nextSteps = WindowHelp::tr("When the test has passed, press “Change my files”. Alt+Left goes back.")};
+    case PageKind::Class:
+        return {.overview = WindowHelp::tr("Your class: how far each student is, and who is stuck."),
+            .availableActions = WindowHelp::tr("Choose a student to see their lab. Ctrl+L shows the class as a table."),
+            .currentActivity = WindowHelp::tr("The students' labs report their progress to this page."),
+            .nextSteps = WindowHelp::tr("Help those who are stuck, or choose the next exercise.")};
+    case PageKind::Start:
+    case PageKind::Exercise: // A lab that has not started has nothing to describe.
+    case PageKind::OpenIncident:
+    case PageKind::Design:
+        break;
+    }
+    return contextHelpForCourse(labs);
+}
+
 } // namespace
 
 void showHelpForCurrentPage(const WindowPages& pages, const LabOpener& labs)
@@ -73,7 +107,7 @@ void showHelpForCurrentPage(const WindowPages& pages, const LabOpener& labs)
     auto* window = pages.window();
     showContextHelp(window,
         snapshot ? contextHelpForLab(*snapshot, pages.lab()->inspector()->node())
-                 : contextHelpOutsideLab(pages.currentWidget(), labs.labs()),
+                 : contextHelpOutsideLab(currentPageKind(pages), labs.labs()),
         [window] { showKeyboardShortcuts(window); });
 }
 

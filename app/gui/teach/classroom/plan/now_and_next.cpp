@@ -40,14 +40,14 @@ NowAndNext nowAndNext(const ClassHost& classHost, const QDateTime& now)
                                        : DayText::tr("until %1").arg(formatTimeOfDay(plan.currentEnd()));
         day.elapsedFraction = std::clamp(1 + double(overrunSeconds) / (secondsPerMinute * item.minutes), 0.0, 1.0);
     }
-    day.now = day.isLate ? DayText::tr("%1, %2 min over time")
+    day.now = day.isLate ? DayText::tr("%1 · %2 min over time")
                                .arg(day.title, QString::number(plan.currentEnd().secsTo(now) / secondsPerMinute))
         : day.until.isEmpty() ? day.title
-                              : DayText::tr("%1, %2").arg(day.title, day.until);
+                              : DayText::tr("%1 · %2").arg(day.title, day.until);
     if (plan.hasNext()) {
         const auto& item = items[plan.next()];
         day.isBreakNext = item.isBreak();
-        day.next = DayText::tr("Next: %1, %2")
+        day.next = DayText::tr("Next: %1 · %2")
                        .arg(planItemTitle(classHost, item), formatTimeOfDay(plan.startTimes(now)[plan.next()]));
     }
     return day;
