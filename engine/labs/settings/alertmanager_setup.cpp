@@ -2,6 +2,7 @@
 
 #include "alertmanager/config/readers.h"
 #include "alertmanager/dispatch/route.h"
+#include "settings/route_index.h"
 #include "settings/yaml_values.h"
 
 #include <algorithm>
@@ -128,24 +129,6 @@ DeployedReceiver readReceiver(const yaml::Node& node, const std::string& file, c
     return receiver;
 }
 
-/// Converts `route` to a configuration for Alertmanager's router, and appends the routes to `byIndex` in the order of
-/// alertmanager::Route::index(). A route with unknown matchers is made to match every alert, so that the caller can
-/// detect when an alert reaches it. Routes that cannot match `labels` are left out, because building them is slow.
-alertmanager::RouteConfig toRouterConfig(
-    const DeployedRoute& route, const model::Labels& labels, std::vector<const DeployedRoute*>& byIndex)
-{
-    byIndex.push_back(&route);
-    alertmanager::RouteConfig config;
-    if (!route.areMatchersKnown)
-        return config;
-    config.matchers = route.matchers;
-    config.continues = route.continues;
-    for (const DeployedRoute& child : route.routes)
-        if (!child.areMatchersKnown || model::matchesAll(child.matchers, labels))
-            config.routes.push_back(toRouterConfig(child, labels, byIndex));
-    return config;
-}
-
 AlertmanagerSetup readRoutesAt(
     const yaml::Node* root, const SourceLocation& location, const alertmanager::Traits& release)
 {
@@ -201,13 +184,7 @@ const DeployedReceiver* AlertmanagerSetup::receiver(std::string_view name) const
 std::vector<const DeployedRoute*> AlertmanagerSetup::matchingRoutes(
     const std::map<std::string, std::string>& labels) const
 {
-    std::vector<const DeployedRoute*> byIndex, matched;
-    const auto alert = model::Labels::from({labels.begin(), labels.end()});
-    const auto router = alertmanager::Route::build(toRouterConfig(route, alert, byIndex));
-    for (const auto* match : router->match(alert))
-        matched.push_back(byIndex[static_cast<std::size_t>(match->index())]);
-    return std::ranges::all_of(matched, &DeployedRoute::areMatchersKnown) ? matched
-                                                                          : std::vector<const DeployedRoute*>();
+    return matchRoutes(route, model::Labels::from({labels.begin(), labels.end()}), nullptr);
 }
 
 AlertmanagerSetup readAlertmanagerSetup(const SourceDocument& document, const alertmanager::Traits& release)

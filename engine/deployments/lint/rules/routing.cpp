@@ -8,6 +8,7 @@
 #include "lint/rule_table.h"
 #include "lint/sent_labels.h"
 #include "lint/server_facts.h"
+#include "settings/route_index.h"
 #include "settings/yaml_values.h"
 
 #include <algorithm>
@@ -29,6 +30,7 @@ struct RoutingSubject {
     const deploy::SourceDocument& document;
     const alertmanager::Config& config;
     const Route& root;
+    deploy::RouteIndex index;
     std::vector<PredictedAlert> alerts = {};
     std::vector<const deploy::DeployedRoute*> routes = {}; ///< Indexed by Route::index().
 };
@@ -82,7 +84,11 @@ void forEachRoutingSubject(const DeploymentView& view, const std::function<void(
         if (!config)
             continue;
         const auto root = Route::build(config->route);
-        RoutingSubject subject{.server = server, .document = file->document, .config = *config, .root = *root};
+        RoutingSubject subject{.server = server,
+            .document = file->document,
+            .config = *config,
+            .root = *root,
+            .index = deploy::RouteIndex(server.alertmanager->route)};
         subject.routes = server.alertmanager->route.flattened();
         std::size_t routeCount = 0;
         root->walk([&](const Route& /*route*/) { ++routeCount; });
@@ -94,13 +100,17 @@ void forEachRoutingSubject(const DeploymentView& view, const std::function<void(
 }
 
 /// Appends the routes that may take `alert`, for any values of its unknown labels.
-void collectPossibleRoutes(const Route& route, const PredictedAlert& alert, std::vector<const Route*>& out)
+void collectPossibleRoutes(
+    const RoutingSubject& subject, const Route& route, const PredictedAlert& alert, std::vector<const Route*>& out)
 {
+    const deploy::DeployedRoute& parent = *subject.routes[static_cast<std::size_t>(route.index())];
+    const auto isKnown = [&](const std::string& name) { return alert.isKnown(name); };
     bool isTaken = false;
-    for (const auto& child : route.children()) {
+    for (const deploy::DeployedRoute* candidate : subject.index.findCandidates(parent, alert.labels, isKnown)) {
+        const auto& child = route.children()[static_cast<std::size_t>(candidate - parent.routes.data())];
         const deploy::Tristate matches = alert.matches(child->matchers());
         if (matches != deploy::Tristate::No)
-            collectPossibleRoutes(*child, alert, out);
+            collectPossibleRoutes(subject, *child, alert, out);
         isTaken = isTaken || matches == deploy::Tristate::Yes;
         if (matches == deploy::Tristate::Yes && !child->continues())
             break;
@@ -114,7 +124,7 @@ std::set<const deploy::DeployedRoute*> findReachedRoutes(const RoutingSubject& s
 {
     std::vector<const Route*> routes{&subject.root};
     for (const PredictedAlert& alert : subject.alerts)
-        collectPossibleRoutes(subject.root, alert, routes);
+        collectPossibleRoutes(subject, subject.root, alert, routes);
     std::set<const deploy::DeployedRoute*> out;
     for (const Route* route : routes)
         out.insert(subject.routes[static_cast<std::size_t>(route->index())]);
@@ -146,7 +156,7 @@ void checkReceiverUnreached(const DeploymentView& view, RuleReporter& report)
         for (const deploy::DeployedRoute* route : findReachedRoutes(subject))
             reached.insert(route->receiver.value);
         for (const deploy::DeployedReceiver& receiver : subject.server.alertmanager->receivers) {
-            if (receiver.integrations.empty())
+            if (receiver.integrations.empty() || reached.contains(receiver.name.value))
                 continue;
             const std::string& name = receiver.name.value;
             const auto route = std::ranges::find_if(subject.routes,
@@ -173,9 +183,10 @@ void checkRouteUnreached(const DeploymentView& view, RuleReporter& report)
         const auto reached = findReachedRoutes(subject);
         std::set<std::string> notified; // receiver-unreached reports the others
         for (const deploy::DeployedRoute* route : reached)
-            if (const auto* receiver = subject.config.receiver(route->receiver.value);
-                receiver && !receiver->integrations.empty())
-                notified.insert(route->receiver.value);
+            notified.insert(route->receiver.value);
+        for (const alertmanager::ReceiverConfig& receiver : subject.config.receivers)
+            if (receiver.integrations.empty())
+                notified.erase(receiver.name);
         for (const deploy::DeployedRoute* route : subject.routes)
             if (!reached.contains(route) && route->routes.empty() && !route->matchers.empty() &&
                 notified.contains(route->receiver.value))
@@ -234,7 +245,7 @@ void checkAlertMuted(const DeploymentView& view, RuleReporter& report)
         };
         for (const PredictedAlert& alert : subject.alerts) {
             std::vector<const Route*> routes;
-            collectPossibleRoutes(subject.root, alert, routes);
+            collectPossibleRoutes(subject, subject.root, alert, routes);
             std::erase_if(routes, [&](const Route* route) {
                 return subject.config.receiver(route->options().receiver)->integrations.empty();
             });
