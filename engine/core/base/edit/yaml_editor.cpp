@@ -213,7 +213,7 @@ Status YamlEditor::addToFlowCollection(
 
 Status YamlEditor::addMembers(const YamlPath& map, std::string_view block, const EditReason& reason, InsertAt where)
 {
-    const PathMatch found = find(map);
+    const YamlElement found = find(map);
     if (found.value == nullptr) {
         const YamlPath parent(map.begin(), map.end() - 1);
         // A new top-level section gets a blank line before it.
@@ -261,7 +261,7 @@ Status YamlEditor::addItem(const YamlPath& list, std::string_view block, const E
 
 Status YamlEditor::insertItem(const YamlPath& list, std::size_t index, std::string_view block, const EditReason& reason)
 {
-    const PathMatch found = find(list);
+    const YamlElement found = find(list);
     if (found.value == nullptr || found.value->kind != yaml::Node::Kind::Sequence || found.value->anchorLine != 0)
         return fail(ErrorKind::Unsupported, m_file + ": there is no list to which something can be added");
     if (isFlowStyle(*found.value))
@@ -280,7 +280,7 @@ Status YamlEditor::insertItem(const YamlPath& list, std::size_t index, std::stri
 Status YamlEditor::removeItem(const YamlPath& item, const EditReason& reason)
 {
     assert(!item.empty());
-    const PathMatch found = find(item), list = find(YamlPath(item.begin(), item.end() - 1));
+    const YamlElement found = find(item), list = find(YamlPath(item.begin(), item.end() - 1));
     if (found.value == nullptr || list.value == nullptr || list.value->kind != yaml::Node::Kind::Sequence ||
         (found.value->kind != yaml::Node::Kind::Scalar && isFlowStyle(*list.value)))
         return fail(ErrorKind::Unsupported, m_file + ": there is no such item in a list");
@@ -316,7 +316,7 @@ Status YamlEditor::removeItem(const YamlPath& item, const EditReason& reason)
 
 Status YamlEditor::removeMember(const YamlPath& member)
 {
-    const PathMatch found = find(member);
+    const YamlElement found = find(member);
     if (found.key == nullptr)
         return {};
     const TextPosition key = positionOf(*found.key);
@@ -373,7 +373,7 @@ Status YamlEditor::editItems(const YamlPath& list, const std::function<Status(Ya
 Status YamlEditor::substitute(const YamlPath& scalar, std::string_view source)
 {
     const std::string name = "“" + joined(scalar, ".") + "”";
-    PathMatch found{.value = &m_root};
+    YamlElement found{.value = &m_root};
     const yaml::Node* parent = nullptr;
     bool isFlow = false;
     for (const std::string& key : scalar) {
@@ -402,7 +402,7 @@ Status YamlEditor::substitute(const YamlPath& scalar, std::string_view source)
 
 Status YamlEditor::replace(const YamlPath& scalar, std::string_view value, const EditReason& reason)
 {
-    const PathMatch found = find(scalar);
+    const YamlElement found = find(scalar);
     if (found.value == nullptr || found.value->scalar == value)
         return {};
     const TextPosition begin = positionOf(*found.value);
@@ -427,7 +427,7 @@ Status YamlEditor::replaceMembers(const std::vector<MemberReplacement>& replacem
     // From the end of the file, so that no edit moves the text of the next. An alias repeats a position.
     std::map<std::pair<std::size_t, std::size_t>, std::pair<TextPosition, std::string>, std::greater<>> edits;
     for (const auto& [scalar, key, value] : replacements)
-        if (const PathMatch found = find(scalar); found.key != nullptr) {
+        if (const YamlElement found = find(scalar); found.key != nullptr) {
             const TextPosition begin = positionOf(*found.key);
             edits.try_emplace({begin.line, begin.byte}, endOfScalar(found, isPathInFlow(scalar)),
                 key + ": " + yaml::quoteScalar(value));
@@ -439,7 +439,7 @@ Status YamlEditor::replaceMembers(const std::vector<MemberReplacement>& replacem
 
 void YamlEditor::addCommentAbove(const YamlPath& path, std::string_view text, const EditReason& reason)
 {
-    const PathMatch found = find(path);
+    const YamlElement found = find(path);
     if (found.value == nullptr)
         return;
     const std::size_t line = firstLineOf(found);
@@ -459,7 +459,7 @@ void YamlEditor::addCommentAbove(const YamlPath& path, std::string_view text, co
 
 void YamlEditor::removeCommentAfter(const YamlPath& scalar, const EditReason& reason)
 {
-    const PathMatch found = find(scalar);
+    const YamlElement found = find(scalar);
     if (found.value == nullptr)
         return;
     const TextPosition end = endOfScalar(found, isPathInFlow(scalar));
@@ -532,7 +532,7 @@ std::string quoteValueIfNeeded(std::string_view value, bool isInFlow)
 
 Status YamlEditor::set(const YamlPath& path, std::string_view value, const EditReason& reason)
 {
-    const PathMatch found = find(path);
+    const YamlElement found = find(path);
     if (found.value == nullptr)
         return fail(ErrorKind::NotFound, m_file + ": nothing stands there that can be replaced");
     const yaml::Node& node = *found.value;
@@ -557,7 +557,7 @@ Status YamlEditor::set(const YamlPath& path, std::string_view value, const EditR
     return reparse();
 }
 
-void YamlEditor::replaceBlock(const PathMatch& found, const std::string& text, const EditReason& reason)
+void YamlEditor::replaceBlock(const YamlElement& found, const std::string& text, const EditReason& reason)
 {
     assert(found.key != nullptr && found.value != nullptr);
     const TextPosition key = positionOf(*found.key);

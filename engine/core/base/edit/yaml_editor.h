@@ -15,6 +15,20 @@
 
 namespace halab::edit {
 
+/// A member of a map, an item of a list, or a whole document.
+struct YamlElement {
+    const yaml::Node* key = nullptr; ///< nullptr unless it is a member.
+    const yaml::Node* value = nullptr; ///< nullptr if the element does not exist.
+};
+
+/// What becomes of one element in YamlEditor::revise(). Without `donor`, it stays as it is. Without `own`, it is added.
+/// With both, it gets the value of `donor`, or consists of `parts` if it is divided.
+struct YamlRevision {
+    YamlElement own = {}, donor = {};
+    bool isDivided = false;
+    std::vector<YamlRevision> parts = {};
+};
+
 class YamlEditor {
 public:
     enum class InsertAt { First, Last };
@@ -83,14 +97,15 @@ public:
     void removeCommentAfter(const YamlPath& scalar, const EditReason& reason);
     /// Inserts `text` as a comment at the top of the file.
     void addHeaderComment(std::string_view text, const EditReason& reason);
+    /// Makes any number of changes in linear time. `revision` describes the root. New values bring their lines and
+    /// comments from `donor`. Fails if another value would change too, as through an anchor. The editor is then of no
+    /// further use.
+    Status revise(const YamlRevision& revision, const YamlEditor& donor);
 
 private:
-    /// The node at a path. `value` is nullptr if the path does not exist.
-    struct PathMatch {
-        /// The map key under which `value` is stored, or nullptr if `value` is not in a map.
-        const yaml::Node* key = nullptr;
-        const yaml::Node* value = nullptr;
-    };
+    class Layout;
+    class RevisionWriter;
+
     /// A position in m_lines. Both numbers are 0-based, and `byte` can be one past the end of the line.
     struct TextPosition {
         std::size_t line = 0, byte = 0;
@@ -100,8 +115,8 @@ private:
 
     /// Parses m_lines into m_root.
     Status reparse();
-    PathMatch find(const YamlPath& path) const;
-    static PathMatch findChild(const yaml::Node& parent, const std::string& name);
+    YamlElement find(const YamlPath& path) const;
+    static YamlElement findChild(const yaml::Node& parent, const std::string& name);
     TextPosition positionOf(const yaml::Node& node) const;
     /// Returns where the first key of a block mapping is written. That may be a merge key, which has no node.
     TextPosition firstKeyOf(const yaml::Node& map) const;
@@ -109,12 +124,12 @@ private:
     /// Returns where the node's value begins, after any anchor and tag.
     TextPosition valueStart(const yaml::Node& node) const;
     bool isFlowStyle(const yaml::Node& node) const;
-    std::size_t firstLineOf(const PathMatch& found) const; ///< Returns the line of the node's key or list dash.
+    std::size_t firstLineOf(const YamlElement& found) const; ///< Returns the line of the node's key or list dash.
     /// Returns the index of the line after the last line of a map or list.
     std::size_t endLineOf(const yaml::Node& node) const;
     /// Returns the position after the closing quote of the scalar that starts at `open`.
     TextPosition endOfQuoted(TextPosition open) const;
-    TextPosition endOfScalar(const PathMatch& found, bool isInFlow) const;
+    TextPosition endOfScalar(const YamlElement& found, bool isInFlow) const;
     TextPosition findClosingBracket(TextPosition open) const;
     /// Returns true if an ancestor of the node at `path` is a flow collection.
     bool isPathInFlow(const YamlPath& path) const;
@@ -125,7 +140,7 @@ private:
     void replaceRange(TextPosition from, TextPosition to, std::string_view text, const EditReason& reason);
     /// Replaces the value of the mapping key `found` with `text`, written on the key's line. The old value is either an
     /// indented block or null. A comment on the key's line is preserved.
-    void replaceBlock(const PathMatch& found, const std::string& text, const EditReason& reason);
+    void replaceBlock(const YamlElement& found, const std::string& text, const EditReason& reason);
     Status addToFlowCollection(
         const yaml::Node& node, std::string_view block, const EditReason& reason, InsertAt where);
     void detectIndentation(const yaml::Node& node);

@@ -40,18 +40,18 @@ int lastStartLine(const yaml::Node& node)
 
 /// Returns the member or list item of `parent` that `name` selects. A mapping's own member takes precedence over a
 /// member added by a merge key.
-YamlEditor::PathMatch YamlEditor::findChild(const yaml::Node& parent, const std::string& name)
+YamlElement YamlEditor::findChild(const yaml::Node& parent, const std::string& name)
 {
-    PathMatch found{.value = sequenceItemAt(parent, name)};
+    YamlElement found{.value = sequenceItemAt(parent, name)};
     for (const yaml::Member& member : parent.members)
         if (member.key.text() == name && (found.key == nullptr || (found.key->part != 0 && member.key.part == 0)))
             found = {.key = &member.key, .value = &member.value};
     return found;
 }
 
-YamlEditor::PathMatch YamlEditor::find(const YamlPath& path) const
+YamlElement YamlEditor::find(const YamlPath& path) const
 {
-    PathMatch found{.value = &m_root};
+    YamlElement found{.value = &m_root};
     for (const std::string& name : path) {
         found = findChild(*found.value, name);
         if (found.value == nullptr || (found.key != nullptr && found.key->part != 0))
@@ -123,7 +123,7 @@ bool YamlEditor::isPathInFlow(const YamlPath& path) const
     return false;
 }
 
-std::size_t YamlEditor::firstLineOf(const PathMatch& found) const
+std::size_t YamlEditor::firstLineOf(const YamlElement& found) const
 {
     assert(found.key != nullptr || found.value != nullptr);
     const TextPosition position = positionOf(found.key != nullptr ? *found.key : *found.value);
@@ -206,7 +206,7 @@ YamlEditor::TextPosition YamlEditor::endOfQuoted(TextPosition open) const
     return open; // Unreachable for a text that parsed successfully.
 }
 
-YamlEditor::TextPosition YamlEditor::endOfScalar(const PathMatch& found, bool isInFlow) const
+YamlEditor::TextPosition YamlEditor::endOfScalar(const YamlElement& found, bool isInFlow) const
 {
     const TextPosition position = positionOf(*found.value), value = valueStart(*found.value);
     const char first = charAt(value);
