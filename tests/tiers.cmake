@@ -35,7 +35,7 @@ halab_exclude_from_quick_tier(slow
     app.on_call terminal.on_call lab.old_progress lab.other_timings lab.variation
     lab.any_way lab.any_way_loopback lab.built_pairs lab.busy_machine lab.debrief lab.every_command
     lab.every_lab_loopback lab.forks lab.idle_student lab.near_misses lab.omitted_steps lab.recording lab.same_seed
-    app.diagnosis_help lab.present_state lab.undo lab.drawing lab.design_forms convert.design_routing app.renamed_export app.side_panel app.pair_page app.lesson_help app.design_drafts app.drafts app.first_demo installed.foreign_files installed.interrupted_writes
+    app.diagnosis_help lab.present_state lab.undo lab.drawing lab.design_forms convert.design_routing app.side_panel app.pair_page app.lesson_help app.design_drafts app.drafts app.first_demo installed.foreign_files installed.interrupted_writes
     lab.card_address lab.demonstrations lab.own_pace lab.own_work lab.repair_mutants lab.step_story lab.stop_points lab.true_sentences lab.wrong_ways terminal.whole_course)
 
 # These limit the processor time for large inputs. The quick tier also runs with sanitizers, which multiply that time.
@@ -54,7 +54,7 @@ halab_exclude_from_quick_tier(extended
     convert.kept_faults convert.placement deploy.command_line deploy.saved_files drill.drill drill.drill_command
     explain.random_faults explain.surprises export.export_again export.export_command export.export_losses
     export.export_practice export.export_releases export.export_runbook export.exports files.many_keys host.https
-    export.own_design
+    export.own_design export_update.opened_export export_update.renamed_export export_update.edit_sequences
     host.tls host.web_config lab.advice lab.again lab.clusters lab.held_alerts lab.journal lab.lab_bundle lab.lab_files
     lab.labs lab.like_originals lab.notification_kinds lab.readable lab.still_true lab.think_first lint.apart
     lint.scraps observe.twin pairing.properties pairing.rollout_run pairing.verdict

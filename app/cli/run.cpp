@@ -19,7 +19,6 @@
 #include "common/language.h"
 #include "common/link_file.h"
 #include "common/open_cluster.h"
-#include "common/output/export_folder.h"
 #include "common/output/output_file.h"
 #include "common/recording_file.h"
 #include "common/talk/talk.h"
@@ -48,8 +47,7 @@ Result<std::string> resolveLabFolder(const std::vector<std::string>& names, cons
 {
     if (observe::hasHttpScheme(names.front()))
         return copyRunningCluster(names, queryOptions, notes);
-    auto lab = names.size() == 1 ? findLab(findDesignInExport(names.front()).value_or(names.front()))
-                                 : fail(ErrorKind::NotFound, {});
+    auto lab = names.size() == 1 ? findLab(names.front()) : fail(ErrorKind::NotFound, {});
     const bool isPath = names.size() > 1 || isReadablePath(names.front());
     if (!lab && !isPath)
         return std::unexpected(suggestTrack(names.front(), lab.error()));

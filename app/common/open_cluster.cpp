@@ -5,6 +5,7 @@
 #include "common/data_folder.h"
 #include "common/next_command.h"
 #include "common/output/audience.h"
+#include "common/output/export_folder.h"
 #include "common/output/output_folder.h"
 #include "convert/imported_cluster.h"
 #include "convert/selection.h"
@@ -142,7 +143,12 @@ Result<convert::ClusterFiles> readAsCluster(
             return fail(ErrorKind::NotFound, path + ": no such file or folder");
     const auto machine = makeMachineHost();
     const Disk& disk = machine->host().disk();
-    const auto input = readDeploymentFiles(disk, paths, options);
+    const bool isExport =
+        paths.size() == 1 && holdsExport(paths.front()) && !options.rendersWithTools && options.deploymentName.empty();
+    const auto input = isExport ? openExportFolder(paths.front()).transform([](const ExportFolder& folder) {
+        return deploy::readDeployment(folder.readFiles());
+    })
+                                : readDeploymentFiles(disk, paths, options);
     HALAB_TRY(input);
     auto selected = convert::selectDeployment(*input);
     if (!selected)

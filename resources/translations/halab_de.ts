@@ -1238,6 +1238,13 @@
     </message>
 </context>
 <context>
+    <name>DiffView</name>
+    <message>
+        <source>Changed lines</source>
+        <translation>Geänderte Zeilen</translation>
+    </message>
+</context>
+<context>
     <name>EditText</name>
     <message>
         <source>Add the link “%1”</source>
@@ -10427,10 +10434,6 @@
         <translation>sucht seine Ziele</translation>
     </message>
     <message>
-        <source>%1 already exists, and is not an earlier output of this kind. Choose another name, or delete it first.</source>
-        <translation>%1 gibt es schon, und es ist keine frühere Ausgabe dieser Art. Wähle einen anderen Namen oder lösche die Datei zuerst.</translation>
-    </message>
-    <message>
         <source>An interrupted write cannot be taken back: %1. To keep the files as they are, delete %2 in their folder.</source>
         <translation>Ein unterbrochener Schreibvorgang lässt sich nicht zurücknehmen: %1. Um die Dateien so zu behalten, wie sie sind, lösche %2 in ihrem Ordner.</translation>
     </message>
@@ -14870,6 +14873,58 @@ hochverfügbar</translation>
         <source>the service at a secret URL</source>
         <translation>den Dienst unter einer geheimen URL</translation>
     </message>
+    <message>
+        <source>%1: both you and the export have changed this file.</source>
+        <translation>%1: Sowohl Sie als auch der Export haben diese Datei geändert.</translation>
+    </message>
+    <message>
+        <source>%1: the export needs this file, but you have deleted or renamed it.</source>
+        <translation>%1: Der Export braucht diese Datei, aber Sie haben sie gelöscht oder umbenannt.</translation>
+    </message>
+    <message>
+        <source>%1: the export changes this file, but you have renamed it to %2.</source>
+        <translation>%1: Der Export ändert diese Datei, aber Sie haben sie in %2 umbenannt.</translation>
+    </message>
+    <message>
+        <source>%1: the export changes this file, but it is a link or cannot be read.</source>
+        <translation>%1: Der Export ändert diese Datei, aber sie ist ein Link oder nicht lesbar.</translation>
+    </message>
+    <message>
+        <source>%1: you have edited this file, but the new export does not have it.</source>
+        <translation>%1: Sie haben diese Datei bearbeitet, aber der neue Export enthält sie nicht.</translation>
+    </message>
+    <message>
+        <source>This folder holds the export of another design, or of a folder with another name.</source>
+        <translation>Dieser Ordner enthält den Export eines anderen Entwurfs oder eines Ordners mit anderem Namen.</translation>
+    </message>
+    <message>
+        <source>Nothing was written, because a server would refuse the merged files:</source>
+        <translation>Nichts wurde geschrieben, weil ein Server die zusammengeführten Dateien ablehnen würde:</translation>
+    </message>
+    <message>
+        <source>%1 has changed meanwhile, so nothing was written. Try again.</source>
+        <translation>%1 hat sich inzwischen geändert, deshalb wurde nichts geschrieben. Versuchen Sie es erneut.</translation>
+    </message>
+    <message>
+        <source>%1 already exists, and is not an unchanged output of this kind. Choose another name, or delete it first.</source>
+        <translation>%1 gibt es schon, und es ist keine unveränderte Ausgabe dieser Art. Wähle einen anderen Namen oder lösche die Datei zuerst.</translation>
+    </message>
+    <message>
+        <source>Your previous files are in %1.</source>
+        <translation>Ihre bisherigen Dateien liegen in %1.</translation>
+    </message>
+    <message>
+        <source>The receiver %1 needs %2, which is still to be filled in.</source>
+        <translation>Der Empfänger %1 braucht %2, was noch auszufüllen ist.</translation>
+    </message>
+    <message>
+        <source>A secret of the receiver %1 is still to be filled in.</source>
+        <translation>Ein Geheimnis des Empfängers %1 ist noch auszufüllen.</translation>
+    </message>
+    <message>
+        <source>No draft could be written, so you lose the changes that you have not saved.</source>
+        <translation>Es ließ sich kein Entwurf schreiben, also verlierst du die Änderungen, die du nicht gespeichert hast.</translation>
+    </message>
 </context>
 <context>
     <name>InspectorPages</name>
@@ -18529,10 +18584,6 @@ Klick blendet diese Zeitreihe aus. Strg+Klick zeigt nur diese.</translation>
         <source>Settings</source>
         <translation>Einstellungen</translation>
     </message>
-    <message>
-        <source>This is the design of an export. Your edits in the export&apos;s files are kept, but not shown here.</source>
-        <translation>Dies ist der Entwurf eines Exports. Ihre Änderungen in dessen Dateien bleiben erhalten, werden hier aber nicht gezeigt.</translation>
-    </message>
 </context>
 <context>
     <name>halab::app::CommandCard</name>
@@ -19753,6 +19804,37 @@ Ziehen Sie dann vom Punkt eines Prometheus zu einem Alertmanager.</translation>
     </message>
 </context>
 <context>
+    <name>halab::app::ExportChangesDialog</name>
+    <message>
+        <source>Update the export</source>
+        <translation>Export aktualisieren</translation>
+    </message>
+    <message>
+        <source>These lines change in %1</source>
+        <translation>Diese Zeilen ändern sich in %1</translation>
+    </message>
+    <message>
+        <source>No file of the servers changes in %1</source>
+        <translation>In %1 ändert sich keine Datei der Server</translation>
+    </message>
+    <message>
+        <source>Also written: %1.</source>
+        <translation>Außerdem geschrieben: %1.</translation>
+    </message>
+    <message>
+        <source>Your previous files go to %1.</source>
+        <translation>Ihre bisherigen Dateien kommen nach %1.</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>Abbrechen</translation>
+    </message>
+    <message>
+        <source>Write the files</source>
+        <translation>Dateien schreiben</translation>
+    </message>
+</context>
+<context>
     <name>halab::app::ExportChooser</name>
     <message>
         <source>A ready-made pair on two machines</source>
@@ -19805,10 +19887,6 @@ Ziehen Sie dann vom Punkt eines Prometheus zu einem Alertmanager.</translation>
         <translation>Gespeichert. Ordner öffnen</translation>
     </message>
     <message>
-        <source>Replace</source>
-        <translation>Ersetzen</translation>
-    </message>
-    <message>
         <source>Parts of this page</source>
         <translation>Teile dieser Seite</translation>
     </message>
@@ -19855,10 +19933,6 @@ Ziehen Sie dann vom Punkt eines Prometheus zu einem Alertmanager.</translation>
     <message>
         <source>Choose an empty folder for %1 files</source>
         <translation>Wähle einen leeren Ordner für %1 Dateien</translation>
-    </message>
-    <message>
-        <source>Replace the older export?</source>
-        <translation>Den älteren Export ersetzen?</translation>
     </message>
     <message>
         <source>%1 already contains other files. Choose an empty folder.</source>
@@ -19917,24 +19991,8 @@ Ziehen Sie dann vom Punkt eines Prometheus zu einem Alertmanager.</translation>
         <translation>Mit den Releases und den Änderungen des Exports in %1 gehen Alarme verloren. Lesen Sie die Zusammenfassung, oder speichern Sie erneut.</translation>
     </message>
     <message>
-        <source>%1 already contains an export. HA Lab replaces its own lines, and keeps your edits.</source>
-        <translation>%1 enthält schon einen Export. HA Lab ersetzt seine eigenen Zeilen und behält Ihre Änderungen.</translation>
-    </message>
-    <message>
         <source>Your edits conflict with the new export</source>
         <translation>Ihre Änderungen widersprechen dem neuen Export</translation>
-    </message>
-    <message>
-        <source>Nothing is written until you choose the lines that win. All other changes of both sides are merged.</source>
-        <translation>Nichts wird geschrieben, bis Sie wählen, welche Zeilen gelten. Alle anderen Änderungen beider Seiten werden zusammengeführt.</translation>
-    </message>
-    <message>
-        <source>Keep my lines</source>
-        <translation>Meine Zeilen behalten</translation>
-    </message>
-    <message>
-        <source>Take the new lines</source>
-        <translation>Die neuen Zeilen nehmen</translation>
     </message>
     <message>
         <source>Cancel</source>
@@ -19943,6 +20001,18 @@ Ziehen Sie dann vom Punkt eines Prometheus zu einem Alertmanager.</translation>
     <message>
         <source>Save elsewhere…</source>
         <translation>Anderswo speichern…</translation>
+    </message>
+    <message>
+        <source>Choose the side that wins. You see all changes before anything is written.</source>
+        <translation>Wählen Sie, welche Seite gilt. Sie sehen alle Änderungen, bevor etwas geschrieben wird.</translation>
+    </message>
+    <message>
+        <source>Keep my edits</source>
+        <translation>Meine Änderungen behalten</translation>
+    </message>
+    <message>
+        <source>Take the new export</source>
+        <translation>Den neuen Export nehmen</translation>
     </message>
 </context>
 <context>
@@ -21364,6 +21434,13 @@ Ziehen Sie dann vom Punkt eines Prometheus zu einem Alertmanager.</translation>
     <message>
         <source>The card of this lab</source>
         <translation>Die Karte dieses Labs</translation>
+    </message>
+</context>
+<context>
+    <name>halab::app::LabExport</name>
+    <message>
+        <source>The export is saved.</source>
+        <translation>Der Export ist gespeichert.</translation>
     </message>
 </context>
 <context>
@@ -23304,10 +23381,6 @@ Firing: Alarme, die in Prometheus gerade firing sind.</translation>
 </context>
 <context>
     <name>halab::app::PatchDialog</name>
-    <message>
-        <source>Changed lines</source>
-        <translation>Geänderte Zeilen</translation>
-    </message>
     <message>
         <source>Apply to my files</source>
         <translation>Auf meine Dateien anwenden</translation>

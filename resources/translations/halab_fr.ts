@@ -1238,6 +1238,13 @@
     </message>
 </context>
 <context>
+    <name>DiffView</name>
+    <message>
+        <source>Changed lines</source>
+        <translation>Lignes modifiées</translation>
+    </message>
+</context>
+<context>
     <name>EditText</name>
     <message>
         <source>Add the link “%1”</source>
@@ -10427,10 +10434,6 @@
         <translation>cherche ses cibles</translation>
     </message>
     <message>
-        <source>%1 already exists, and is not an earlier output of this kind. Choose another name, or delete it first.</source>
-        <translation>%1 existe déjà et n&apos;est pas une sortie antérieure de ce type. Choisissez un autre nom ou supprimez d&apos;abord ce fichier.</translation>
-    </message>
-    <message>
         <source>An interrupted write cannot be taken back: %1. To keep the files as they are, delete %2 in their folder.</source>
         <translation>Une écriture interrompue ne peut pas être annulée&#xa0;: %1. Pour garder les fichiers tels quels, supprimez %2 dans leur dossier.</translation>
     </message>
@@ -14870,6 +14873,58 @@ en haute disponibilité</translation>
         <source>the service at a secret URL</source>
         <translation>ce qui répond à une URL secrète</translation>
     </message>
+    <message>
+        <source>%1: both you and the export have changed this file.</source>
+        <translation>%1&#xa0;: vous et l’export avez modifié ce fichier.</translation>
+    </message>
+    <message>
+        <source>%1: the export needs this file, but you have deleted or renamed it.</source>
+        <translation>%1&#xa0;: l’export a besoin de ce fichier, mais vous l’avez supprimé ou renommé.</translation>
+    </message>
+    <message>
+        <source>%1: the export changes this file, but you have renamed it to %2.</source>
+        <translation>%1&#xa0;: l’export modifie ce fichier, mais vous l’avez renommé en %2.</translation>
+    </message>
+    <message>
+        <source>%1: the export changes this file, but it is a link or cannot be read.</source>
+        <translation>%1&#xa0;: l’export modifie ce fichier, mais c’est un lien ou il est illisible.</translation>
+    </message>
+    <message>
+        <source>%1: you have edited this file, but the new export does not have it.</source>
+        <translation>%1&#xa0;: vous avez modifié ce fichier, mais le nouvel export ne le contient pas.</translation>
+    </message>
+    <message>
+        <source>This folder holds the export of another design, or of a folder with another name.</source>
+        <translation>Ce dossier contient l’export d’une autre conception, ou d’un dossier portant un autre nom.</translation>
+    </message>
+    <message>
+        <source>Nothing was written, because a server would refuse the merged files:</source>
+        <translation>Rien n’a été écrit, car un serveur refuserait les fichiers fusionnés&#xa0;:</translation>
+    </message>
+    <message>
+        <source>%1 has changed meanwhile, so nothing was written. Try again.</source>
+        <translation>%1 a changé entre-temps, donc rien n’a été écrit. Réessayez.</translation>
+    </message>
+    <message>
+        <source>%1 already exists, and is not an unchanged output of this kind. Choose another name, or delete it first.</source>
+        <translation>%1 existe déjà et n’est pas une sortie inchangée de ce type. Choisissez un autre nom, ou supprimez d’abord ce fichier.</translation>
+    </message>
+    <message>
+        <source>Your previous files are in %1.</source>
+        <translation>Vos fichiers précédents se trouvent dans %1.</translation>
+    </message>
+    <message>
+        <source>The receiver %1 needs %2, which is still to be filled in.</source>
+        <translation>Le destinataire %1 a besoin de %2, qui reste à remplir.</translation>
+    </message>
+    <message>
+        <source>A secret of the receiver %1 is still to be filled in.</source>
+        <translation>Un secret du destinataire %1 reste à remplir.</translation>
+    </message>
+    <message>
+        <source>No draft could be written, so you lose the changes that you have not saved.</source>
+        <translation>Aucun brouillon n’a pu être écrit, donc vous perdez les modifications non enregistrées.</translation>
+    </message>
 </context>
 <context>
     <name>InspectorPages</name>
@@ -18529,10 +18584,6 @@ Un clic masque cette série. Ctrl+clic affiche seulement celle-ci.</translation>
         <source>Settings</source>
         <translation>Réglages</translation>
     </message>
-    <message>
-        <source>This is the design of an export. Your edits in the export&apos;s files are kept, but not shown here.</source>
-        <translation>Ceci est la conception d’un export. Vos modifications dans ses fichiers sont conservées, mais ne sont pas affichées ici.</translation>
-    </message>
 </context>
 <context>
     <name>halab::app::CommandCard</name>
@@ -19753,6 +19804,37 @@ Faites ensuite glisser le point d’un Prometheus vers un Alertmanager.</transla
     </message>
 </context>
 <context>
+    <name>halab::app::ExportChangesDialog</name>
+    <message>
+        <source>Update the export</source>
+        <translation>Mettre à jour l’export</translation>
+    </message>
+    <message>
+        <source>These lines change in %1</source>
+        <translation>Ces lignes changent dans %1</translation>
+    </message>
+    <message>
+        <source>No file of the servers changes in %1</source>
+        <translation>Aucun fichier des serveurs ne change dans %1</translation>
+    </message>
+    <message>
+        <source>Also written: %1.</source>
+        <translation>Également écrits : %1.</translation>
+    </message>
+    <message>
+        <source>Your previous files go to %1.</source>
+        <translation>Vos fichiers précédents vont dans %1.</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>Annuler</translation>
+    </message>
+    <message>
+        <source>Write the files</source>
+        <translation>Écrire les fichiers</translation>
+    </message>
+</context>
+<context>
     <name>halab::app::ExportChooser</name>
     <message>
         <source>A ready-made pair on two machines</source>
@@ -19805,10 +19887,6 @@ Faites ensuite glisser le point d’un Prometheus vers un Alertmanager.</transla
         <translation>Enregistré. Ouvrir le dossier</translation>
     </message>
     <message>
-        <source>Replace</source>
-        <translation>Remplacer</translation>
-    </message>
-    <message>
         <source>Parts of this page</source>
         <translation>Parties de cette page</translation>
     </message>
@@ -19855,10 +19933,6 @@ Faites ensuite glisser le point d’un Prometheus vers un Alertmanager.</transla
     <message>
         <source>Choose an empty folder for %1 files</source>
         <translation>Choisissez un dossier vide pour %1 fichiers</translation>
-    </message>
-    <message>
-        <source>Replace the older export?</source>
-        <translation>Remplacer l&apos;ancien export ?</translation>
     </message>
     <message>
         <source>%1 already contains other files. Choose an empty folder.</source>
@@ -19917,24 +19991,8 @@ Faites ensuite glisser le point d’un Prometheus vers un Alertmanager.</transla
         <translation>Avec les versions et les modifications de l’export dans %1, des alertes sont perdues. Lisez le résumé, ou enregistrez à nouveau.</translation>
     </message>
     <message>
-        <source>%1 already contains an export. HA Lab replaces its own lines, and keeps your edits.</source>
-        <translation>%1 contient déjà un export. HA Lab remplace ses propres lignes et conserve vos modifications.</translation>
-    </message>
-    <message>
         <source>Your edits conflict with the new export</source>
         <translation>Vos modifications sont en conflit avec le nouvel export</translation>
-    </message>
-    <message>
-        <source>Nothing is written until you choose the lines that win. All other changes of both sides are merged.</source>
-        <translation>Rien n’est écrit tant que vous n’avez pas choisi les lignes à garder. Toutes les autres modifications des deux côtés sont fusionnées.</translation>
-    </message>
-    <message>
-        <source>Keep my lines</source>
-        <translation>Garder mes lignes</translation>
-    </message>
-    <message>
-        <source>Take the new lines</source>
-        <translation>Prendre les nouvelles lignes</translation>
     </message>
     <message>
         <source>Cancel</source>
@@ -19943,6 +20001,18 @@ Faites ensuite glisser le point d’un Prometheus vers un Alertmanager.</transla
     <message>
         <source>Save elsewhere…</source>
         <translation>Enregistrer ailleurs…</translation>
+    </message>
+    <message>
+        <source>Choose the side that wins. You see all changes before anything is written.</source>
+        <translation>Choisissez la version à garder. Vous verrez toutes les modifications avant toute écriture.</translation>
+    </message>
+    <message>
+        <source>Keep my edits</source>
+        <translation>Garder mes modifications</translation>
+    </message>
+    <message>
+        <source>Take the new export</source>
+        <translation>Prendre le nouvel export</translation>
     </message>
 </context>
 <context>
@@ -21364,6 +21434,13 @@ Faites ensuite glisser le point d’un Prometheus vers un Alertmanager.</transla
     <message>
         <source>The card of this lab</source>
         <translation>La fiche de ce lab</translation>
+    </message>
+</context>
+<context>
+    <name>halab::app::LabExport</name>
+    <message>
+        <source>The export is saved.</source>
+        <translation>L’export est enregistré.</translation>
     </message>
 </context>
 <context>
@@ -23304,10 +23381,6 @@ Firing : alertes actuellement firing dans Prometheus.</translation>
 </context>
 <context>
     <name>halab::app::PatchDialog</name>
-    <message>
-        <source>Changed lines</source>
-        <translation>Lignes modifiées</translation>
-    </message>
     <message>
         <source>Apply to my files</source>
         <translation>Appliquer à mes fichiers</translation>

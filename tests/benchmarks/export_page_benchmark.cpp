@@ -51,7 +51,7 @@ int main(int argc, char** argv)
     const auto deployment = convert::readLabFiles(convert::buildCluster({.machines = 2}).files);
     app::ExportPage page;
     page.resize(1366, 768);
-    if (!page.showDeployment(QStringLiteral("Pair"), deployment))
+    if (!page.showDeployment(QStringLiteral("Pair"), app::ExportInput{deployment.value()}))
         return 1;
     page.show();
     auto* field = page.findChild<QLineEdit*>(QStringLiteral("exportHeartbeat"));

@@ -1,10 +1,11 @@
 // Measures how the CPU time of `check` and `export` grows with the number of teams that share one operator-managed
-// pair. Each team has a Service, a ServiceMonitor, a PrometheusRule and an AlertmanagerConfig. The last line is for one
-// team with many rules.
+// pair. Each team has a Service, a ServiceMonitor, a PrometheusRule and an AlertmanagerConfig. The last lines are for
+// one team with many rules, and for a Compose pair with a route, a rule and a secret URL for each of many receivers.
 //
 //     benchmark_teams
 
 #include "base/text.h"
+#include "convert/export_with_diagram.h"
 #include "deploy/sources/source.h"
 #include "export/target.h"
 #include "lint/linter.h"
@@ -71,6 +72,27 @@ std::map<std::string, std::string> makeRuleFiles(int metricCount)
     return out;
 }
 
+std::map<std::string, std::string> makeReceiverFiles(int receiverCount)
+{
+    std::string routes, receivers, rules;
+    for (int i = 0; i < receiverCount; ++i) {
+        const std::string name = "team" + std::to_string(i);
+        routes += "  - receiver: " + name + "\n    matchers: [team=" + name + "]\n";
+        receivers += "- name: " + name +
+            "\n  slack_configs:\n  - api_url: https://hooks.slack.com/services/T01/B01/Xk29fjq8Lw" + name + "\n";
+        rules += "  - alert: Load" + name + "\n    expr: node_load1 > 9\n    labels: {team: " + name + "}\n";
+    }
+    return {{"compose.yaml", R"yaml(services:
+  prometheus: {image: "prom/prometheus:v3.5.0", volumes: [".:/etc/prometheus"], deploy: {replicas: 2}}
+  alertmanager: {image: "prom/alertmanager:v0.28.1", volumes: [".:/etc/alertmanager"], deploy: {replicas: 2}}
+)yaml"},
+        {"prometheus.yml",
+            "rule_files: [rules.yml]\nscrape_configs:\n- {job_name: node, static_configs: [{targets: "
+            "['web:9100']}]}\n"},
+        {"rules.yml", "groups:\n- name: teams\n  rules:\n" + rules},
+        {"alertmanager.yml", "route:\n  receiver: team0\n  routes:\n" + routes + "receivers:\n" + receivers}};
+}
+
 using Command = std::function<void(const deploy::DeploymentInput&)>;
 
 /// Returns the shortest of three times that `command` needs to read and process the files, in milliseconds.
@@ -85,10 +107,11 @@ double measure(const std::map<std::string, std::string>& files, const Command& c
     return best;
 }
 
-void report(const char* name, std::map<std::string, std::string> (*makeInput)(int), const Command& command)
+void report(
+    const char* name, std::map<std::string, std::string> (*makeInput)(int), const Command& command, int size = 40)
 {
-    const double few = measure(makeInput(40), command), many = measure(makeInput(400), command);
-    std::printf("%-14s small %6.0f ms, ten times as large %6.0f ms, ratio %.1f\n", name, few, many, many / few);
+    const double few = measure(makeInput(size), command), many = measure(makeInput(10 * size), command);
+    std::printf("%-17s small %6.0f ms, ten times as large %6.0f ms, ratio %.1f\n", name, few, many, many / few);
 }
 
 } // namespace
@@ -104,5 +127,10 @@ int main()
     report("check, teams", makeFiles, check);
     report("export, teams", makeFiles, write);
     report("export, rules", makeRuleFiles, write);
+    const auto writeCompose = [&](const auto& input) {
+        hasFailed =
+            !convert::exportWithDiagram(input.deployment, *exports::findExportTarget("compose"), {}) || hasFailed;
+    };
+    report("export, receivers", makeReceiverFiles, writeCompose, 120);
     return hasFailed ? 1 : 0;
 }

@@ -59,6 +59,9 @@ private Q_SLOTS:
                              "said; cmp before %2";
             if (output.replacesEmptyFile)
                 script += "; : >%2; halab %1; [ -s %2 ]; halab %1";
+            if (output.replacesEmptyFile && !QString(output.command).contains("--record")) // the user adds a note
+                script +=
+                    "; printf '~' | dd of=%2 bs=1 seek=60 conv=notrunc; cp %2 before; fails %4 halab %1; cmp before %2";
             QTest::newRow(output.command)
                 << script.prepend("file=%2; ")
                        .arg(output.command, output.file, output.foreignContent, QString::number(output.refusalCode));
@@ -82,7 +85,16 @@ private Q_SLOTS:
             save; save; grep 'Saved to' said; sed 's|.savedBy.:.HA Lab.,||' silences.json >before
             cp before silences.json; save; grep 'already exists' said; cmp before silences.json)sh";
         QTest::newRow("an export as its own output") << R"sh(
-            write; cp -r x before; fails 1 halab export ./x/ --no-trial --replace --output=x; diff -r before x)sh";
+            write; cp -r x before; halab export ./x/ --no-trial --replace --output=x; diff -r before x
+            fails 1 halab export x/conf --no-trial --replace --output=x; diff -r before x)sh";
+        QTest::newRow("an export that the terminal saves") << R"sh(
+            write; sed -i 's/for: .*/for: 7m/' x/conf/rules.yml; cp -r x before
+            printf 'set %s /etc/alertmanager/alertmanager.yml route.group_wait 47s\n' alertmanager-{1,2} >script
+            echo save >>script; halab run x --runtime=simulated --script=script
+            grep 'group_wait: 47s' x/conf/alertmanager.yml; cmp {before,x}/conf/rules.yml; cmp {before,x}/compose.yaml)sh";
+        QTest::newRow("a clone with core.autocrlf") << R"sh(
+            write; git init -q x; git -C x add -A; git -C x -c user.name=a -c user.email=a@example.org commit -qm export
+            git clone -q -c core.autocrlf=true x clone; diff -r -x .git x clone)sh";
         QTest::newRow("no edit") << R"sh(
             write; write --timing=lab; mv x replaced; write --timing=lab; diff -r replaced x)sh";
         QTest::newRow("only the user changes a file") << R"sh(
@@ -90,11 +102,11 @@ private Q_SLOTS:
             grep mine x/conf/rules.yml; grep x/conf/rules.yml said; [ ! -e x/.halab-backup ])sh";
         QTest::newRow("both change a file") << R"sh(
             write; echo '# mine' >>x/compose.yaml; write --name=pair; grep 'name: pair' x/compose.yaml
-            grep mine x/compose.yaml; [ ! -e x/.halab-backup ])sh";
+            grep mine x/compose.yaml; grep mine x/.halab-backup/1/compose.yaml)sh";
         QTest::newRow("both change a line, twice") << R"sh(
             write --name=pair; git init -q x
             for n in 1 2; do
-                sed -i "s/^name: .*/& # mine $n/" x/compose.yaml; fails 1 write --name=pair$n 2>refusal
+                sed -i "s/^name: .*/name: mine $n/" x/compose.yaml; fails 1 write --name=pair$n 2>refusal
                 grep "mine $n" refusal; grep -e --on-conflict=edits refusal
                 write --name=pair$n --on-conflict=export; grep pair$n x/compose.yaml
                 grep -F x/.halab-backup/$n/compose.yaml said
@@ -103,7 +115,7 @@ private Q_SLOTS:
             [ "$(stat -c %a x/.halab-backup{,/1/compose.yaml} | xargs)" = '700 600' ]
             git -C x add -A; fails 1 git -C x grep 'mine [12]'; fails 1 grep 'Other files' said)sh";
         QTest::newRow("an export without checksums") << R"sh(
-            write; rm x/.halab-{checksums,base}; echo '# mine' >>x/conf/rules.yml; fails 1 write
+            write; rm x/.halab-checksums; echo '# mine' >>x/conf/rules.yml; fails 1 write
             write --on-conflict=export
             grep mine x/.halab-backup/1/conf/rules.yml; [ "$(find x/.halab-backup/1 -type f | wc -l)" = 1 ])sh";
         QTest::newRow("a rotated secret") << R"sh(

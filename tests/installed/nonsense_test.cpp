@@ -31,7 +31,7 @@ QMap<QString, QStringList> readConfiguration(const QDir& folder)
          files.hasNext();) {
         QFile file(files.next());
         auto& lines = out[folder.relativeFilePath(file.fileName())];
-        static const QRegularExpression dependsOnTexts(R"(\.(md|svg|halab-checksums|halab-base)$)");
+        static const QRegularExpression dependsOnTexts(R"(\.(md|svg|halab-checksums)$)");
         if (file.fileName().contains(dependsOnTexts) || !file.open(QIODevice::ReadOnly))
             continue;
         lines = QString::fromUtf8(file.readAll()).split(u'\n');

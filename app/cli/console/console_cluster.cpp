@@ -2,14 +2,19 @@
 
 #include "base/i18n.h"
 #include "base/text.h"
+#include "cli/operate/export_request.h"
 #include "common/drafts/cluster_record.h"
 #include "common/labs/cluster_folder.h"
 #include "common/labs/temporary_lab_folder.h"
+#include "common/open_cluster.h"
+#include "common/output/output_file.h"
 #include "common/output/output_folder.h"
 #include "convert/cluster.h"
+#include "convert/design_deployment.h"
 #include "convert/imported_cluster.h"
 #include "exercise/exercise.h"
 #include "host/world.h"
+#include "lab/design_state.h"
 
 #include <QCborArray>
 #include <QFileInfo>
@@ -26,6 +31,13 @@ constexpr QLatin1String draftOriginField{"origin"};
 std::string canonicalFolder(const std::string& folder)
 {
     return folder.empty() ? folder : QFileInfo(QString::fromStdString(folder)).canonicalFilePath().toStdString();
+}
+
+/// Returns the user's files and folders from which the lab in `labFolder` was made.
+std::vector<std::string> listImportedPaths(const std::string& labFolder)
+{
+    return deploy::splitLines(
+        makeMachineHost()->host().disk().read(labFolder + "/" + convert::importedFromFileName).value_or(""));
 }
 
 std::string draftText(const DraftFile& draft, QLatin1String field)
@@ -55,6 +67,9 @@ void ConsoleCluster::begin(const lab::Session& session)
     m_savedFiles = session.asLabFiles();
     if (m_origin.empty())
         m_origin = canonicalFolder(session.exercise().folder);
+    const auto sources = listImportedPaths(m_origin);
+    m_project = m_savedFolder.empty() && sources.size() == 1 && holdsExport(sources.front()) ? sources.front() : "";
+    m_projectFiles = m_project.empty() ? cluster_record::Files() : m_savedFiles;
 }
 
 void ConsoleCluster::setSavedFolder(const std::string& folder)
@@ -85,6 +100,8 @@ QCborMap ConsoleCluster::capture(const lab::Session& session) const
         {record::isCopyField, savedFolder.isEmpty()}, {record::isUnsavedField, true},
         {record::savedFolderField, savedFolder},
         {record::savedDigestsField, QCborArray::fromStringList(m_savedDigests)},
+        {record::projectField, QString::fromStdString(m_project)},
+        {record::projectFilesField, record::toCbor(m_projectFiles)},
         {draftOriginField, QString::fromStdString(m_origin)}};
 }
 
@@ -108,6 +125,8 @@ void ConsoleCluster::removeDraft()
 std::string ConsoleCluster::discardChanges()
 {
     removeDraft();
+    if (m_savedFolder.empty() && !m_project.empty())
+        return openAsCluster({m_project}).value_or(m_origin);
     return m_savedFolder.empty() ? m_origin : m_savedFolder;
 }
 
@@ -117,6 +136,11 @@ CommandResponse ConsoleCluster::save(const lab::Session& session, const std::str
     const bool replaces = firstWord == "--replace";
     const auto named = replaces ? rest : arguments;
     const auto folder = named.empty() ? m_savedFolder : named;
+    if (!m_project.empty() && (folder.empty() || isSameFolder(folder, m_project))) {
+        ExportRequest request;
+        request.allowReplacing();
+        return exportTo(session, request, nullptr, m_project);
+    }
     if (folder.empty())
         return rejectCommand("Name a folder: save FOLDER.");
     HALAB_TRY(recoverInterruptedWrite(folder));
@@ -148,6 +172,39 @@ CommandResponse ConsoleCluster::save(const lab::Session& session, const std::str
     m_savedFiles = session.asLabFiles();
     removeDraft();
     return response;
+}
+
+CommandResponse ConsoleCluster::exportTo(const lab::Session& session, const ExportRequest& request,
+    const exports::ExportTarget* target, const std::string& folder)
+{
+    const std::string& labFolder = session.exercise().folder;
+    const bool isProject = isSameFolder(folder, m_project);
+    auto inputs = listImportedPaths(labFolder);
+    inputs.push_back(labFolder);
+    if (const auto status = checkIsNoInput(folder, inputs); !status && !isProject)
+        return rejectCommand(status.error().toString() + ".");
+    const deploy::Deployment cluster = convert::makeDesignDeployment(session.designState({}).design, labFolder);
+    const auto nameInput = [&](deploy::Deployment deployment) {
+        return ExportInput{.deployment = std::move(deployment),
+            .name = nameOfExportInput(m_savedFolder.empty() ? inputs.front() : m_savedFolder)};
+    };
+    const auto input = m_project.empty()
+        ? convert::restoreImportedSettings(makeMachineHost()->host().disk(), labFolder, cluster).transform(nameInput)
+        : makeProjectInput(m_project, m_projectFiles, cluster);
+    const auto written = input ? request.write(*input, target, folder) : std::unexpected(input.error());
+    if (!written)
+        return rejectCommand(written.error().toString() + ".");
+    if (isProject)
+        m_projectFiles = session.asLabFiles();
+    if (isProject && m_savedFolder.empty()) {
+        m_savedFiles = m_projectFiles;
+        removeDraft();
+    }
+    std::string out = "Exported " + std::to_string(written->writtenCount) + " files to " + folder + ".";
+    for (const auto* lines : {&written->warnings, &written->summary})
+        for (const std::string& line : *lines)
+            out += "\n" + line;
+    return written->hasOpenLosses || !written->exported.newErrors.empty() ? rejectCommand(out) : CommandResponse(out);
 }
 
 std::string ConsoleCluster::offerDraft()
@@ -193,6 +250,8 @@ Result<std::string> ConsoleCluster::restoreOfferedDraft()
     m_draft = std::move(m_offeredDraft); // a draft of this run's own changes stays on the disk
     m_savedFolder = canonicalFolder(draftText(*m_draft, cluster_record::savedFolderField));
     m_savedDigests = m_draft->record().value(cluster_record::savedDigestsField).toVariant().toStringList();
+    m_project = draftText(*m_draft, cluster_record::projectField);
+    m_projectFiles = cluster_record::filesOf(m_draft->record(), cluster_record::projectFilesField);
     m_savedFiles.clear();
     m_isRestoring = true;
     return m_restoredFolder->path().toStdString();

@@ -15,8 +15,13 @@
 #include <memory>
 #include <string>
 
+namespace halab::exports {
+struct ExportTarget;
+}
+
 namespace halab::app {
 
+class ExportRequest;
 class TemporaryLabFolder;
 
 class ConsoleCluster {
@@ -30,10 +35,15 @@ public:
     void updateDraft(const lab::Session& session);
     /// Runs the command `save [--replace] [FOLDER]`.
     CommandResponse save(const lab::Session& session, const std::string& arguments);
+    /// Exports the cluster as it is now. If `folder` is the export that it was opened from, this saves it.
+    CommandResponse exportTo(const lab::Session& session, const ExportRequest& request,
+        const exports::ExportTarget* target, const std::string& folder);
     /// Drops the unsaved changes, and returns the lab folder with the saved state.
     std::string discardChanges();
     /// Returns true if a draft holds the unsaved changes of this run.
     bool hasDraft() const { return m_draft && !m_failures.isFailing(); }
+    /// Returns true if this run has unsaved changes, and their draft could not be written.
+    bool hasFailedDraft() const { return m_draft && m_failures.isFailing(); }
 
     /// Returns the sentence that offers the newest draft of an earlier run, or an empty string if there is none.
     std::string offerDraft();
@@ -53,6 +63,8 @@ private:
     WriteFailureReporter m_failures;
     std::string m_origin; ///< The canonical lab folder of the first run, by which drafts are found again.
     std::string m_savedFolder; ///< Canonical, or empty if the cluster has no folder of the user's yet.
+    std::string m_project; ///< The export that the cluster was opened from, or an empty string.
+    std::map<std::string, std::string> m_projectFiles; ///< The lab files with the state that `m_project` has.
     QStringList m_savedDigests;
     std::map<std::string, std::string> m_savedFiles; ///< Empty after a restore, until the cluster is saved.
     std::unique_ptr<DraftFile> m_draft, m_offeredDraft;

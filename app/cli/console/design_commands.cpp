@@ -5,12 +5,7 @@
 #include "cli/operate/export_request.h"
 #include "cluster/nodes/kinds.h"
 #include "common/command_line.h"
-#include "common/output/output_file.h"
-#include "convert/design_deployment.h"
-#include "convert/imported_cluster.h"
 #include "exercise/exercise.h"
-#include "host/world.h"
-#include "lab/design_state.h"
 
 #include <algorithm>
 
@@ -54,7 +49,7 @@ CommandResponse runAddCommand(lab::Session& session, const std::string& word)
 }
 
 /// Exports the lab in its current state as files for real servers.
-CommandResponse runExportCommand(const lab::Session& session, const std::string& arguments)
+CommandResponse runExportCommand(const lab::Session& session, ConsoleCluster& cluster, const std::string& arguments)
 {
     ExportRequest request;
     std::vector<std::string> words;
@@ -70,28 +65,7 @@ CommandResponse runExportCommand(const lab::Session& session, const std::string&
     if (!target)
         return rejectCommand("Name a target and a folder: export " +
             joined(exports::exportTargets(), "|", &exports::ExportTarget::name) + " FOLDER.");
-    const std::string folder = joined(std::span(words).subspan(1), " ");
-    const auto machine = makeMachineHost();
-    const Disk& disk = machine->host().disk();
-    const std::string& labFolder = session.exercise().folder;
-    auto inputs = deploy::splitLines(disk.read(labFolder + "/" + convert::importedFromFileName).value_or(""));
-    inputs.push_back(labFolder);
-    const std::string project = findExportOfDesign(labFolder);
-    if (const auto status = checkIsNoInput(folder, inputs); !status && !isSameFolder(project, folder))
-        return rejectCommand(status.error().toString() + ".");
-    const lab::ClusterDesign design = session.designState({}).design;
-    const auto written =
-        convert::restoreImportedSettings(disk, labFolder, convert::makeDesignDeployment(design, labFolder))
-            .and_then([&](const deploy::Deployment& deployment) {
-                return request.write({deployment, makeDesignFiles(design, labFolder), project}, target, folder);
-            });
-    if (!written)
-        return rejectCommand(written.error().toString() + ".");
-    std::string out = "Exported " + std::to_string(written->writtenCount) + " files to " + folder + ".";
-    for (const auto* lines : {&written->warnings, &written->summary})
-        for (const std::string& line : *lines)
-            out += "\n" + line;
-    return written->hasOpenLosses || !written->exported.newErrors.empty() ? rejectCommand(out) : CommandResponse(out);
+    return cluster.exportTo(session, request, target, joined(std::span(words).subspan(1), " "));
 }
 
 CommandResponse runRestoreCommand(lab::Session& session, const std::string& node)
@@ -128,12 +102,15 @@ void addDesignCommands(CommandSet& commands, ConsoleCluster& cluster)
     add("restore", "NODE", "Brings back a node that you have removed.", isClusterLab, Completion::None,
         runRestoreCommand);
     add("save", "[FOLDER]",
-        "Saves the cluster as a lab. Without FOLDER, updates the one that it was opened from or saved to.",
+        "Saves the cluster as a lab. Without FOLDER, updates the lab or the export that it was opened from or saved "
+        "to.",
         isClusterLab, Completion::None, [&cluster](const lab::Session& session, const std::string& arguments) {
             return cluster.save(session, arguments);
         });
     add("export", "TARGET FOLDER", "Writes the cluster as files for real servers, with the flags of halab export.",
-        nullptr, Completion::None, runExportCommand);
+        nullptr, Completion::None, [&cluster](const lab::Session& session, const std::string& arguments) {
+            return runExportCommand(session, cluster, arguments);
+        });
 }
 
 } // namespace halab::app

@@ -16,7 +16,6 @@
 #include "convert/lab_folder.h"
 #include "convert/selection.h"
 #include "host/world.h"
-#include "lab/loading/loader.h"
 
 #include <QFileInfo>
 
@@ -70,11 +69,13 @@ Result<ExportSource> readExportSource(const std::string& name, const DeploymentF
         HALAB_TRY(cluster);
         auto restored = convert::restoreImportedSettings(disk, *lab, *cluster);
         HALAB_TRY(restored);
-        const auto exercise = lab::loadExercise(disk, *lab);
-        return ExportSource{.input = {.deployment = std::move(*restored),
-                                .designFiles = exercise ? makeDesignFiles(lab::designOf(*exercise), *lab)
-                                                        : std::map<std::string, std::string>(),
-                                .project = findExportOfDesign(*lab)}};
+        return ExportSource{.input = {.deployment = std::move(*restored), .name = nameOfExportInput(*lab)}};
+    }
+    if (holdsExport(name) && fileOptions.deploymentName.empty() && !fileOptions.rendersWithTools) {
+        const auto own = openExportFolder(name).and_then(&ExportFolder::readDeployment);
+        HALAB_TRY(own);
+        return ExportSource{
+            .input = {.deployment = *own, .name = nameOfExportInput(name), .project = name, .opened = *own}};
     }
     if (!isReadablePath(name))
         return std::unexpected(lab.error());
@@ -86,7 +87,7 @@ Result<ExportSource> readExportSource(const std::string& name, const DeploymentF
     HALAB_TRY(selected);
     for (const Error& error : input->errors)
         terminal::error("halab export", error.toString() + "; the export does not include this file");
-    return ExportSource{.input = {.deployment = std::move(selected->deployment)},
+    return ExportSource{.input = {.deployment = std::move(selected->deployment), .name = nameOfExportInput(name)},
         .lacksBrokenFile = !input->errors.empty(),
         .pairSuggestion = suggestPair(*input)};
 }
@@ -115,11 +116,11 @@ int exportLab(const Arguments& arguments)
         targetNames.emplace_back(candidate.name);
     Flags flags("halab export", exportDescription);
     flags.choice("target", target, targetNames,
-        "How the servers will run. --list describes the targets. Default: compose, or for the design in an export, the "
-        "target of that export.");
+        "How the servers will run. --list describes the targets. Default: that of the export that is replaced, or "
+        "else compose.");
     flags.string("output", folder,
         "The folder to write to. It must be new or empty, unless you give --replace. With --replace alone, an export "
-        "is written again from the design that it holds. Alias: --to.");
+        "is written again from its own files. Alias: --to.");
     request.registerFlags(flags);
     flags.boolean("list", wantsList, "List the targets.");
     DeploymentFileOptions fileOptions;
@@ -142,10 +143,8 @@ int exportLab(const Arguments& arguments)
     }
     if (names.size() != 1)
         return reportExportUsageError("one lab or folder is needed");
-    if (folder.empty() && request.mayReplace() && findDesignInExport(names.front()))
+    if (folder.empty() && request.mayReplace() && holdsExport(names.front()))
         folder = names.front();
-    if (const auto design = findDesignInExport(names.front()); design && isSameFolder(names.front(), folder))
-        names.front() = *design;
     if (folder.empty())
         return reportExportUsageError("--output=FOLDER is needed");
     if (const auto options = request.options(); !options)
@@ -155,12 +154,12 @@ int exportLab(const Arguments& arguments)
     fileOptions.command =
         "halab export --target=" + (target.empty() ? "compose" : target) + " --output=" + quotedForShell(folder);
     const std::string inputPath = findLab(names.front()).value_or(names.front());
-    if (const auto status = checkIsNoInput(folder, {inputPath});
-        !status && !isSameFolder(findExportOfDesign(inputPath), folder))
-        return reportError(status.error());
     const auto source = readExportSource(names.front(), fileOptions);
     if (!source)
         return reportError(source.error());
+    if (const auto status = checkIsNoInput(folder, {inputPath});
+        !status && !isSameFolder(source->input.project, folder))
+        return reportError(status.error());
     const auto written = request.write(source->input, exports::findExportTarget(target), folder, makeTrialStatusLine());
     if (!written) {
         const std::string message = written.error().toString() + '\n'; // a conflict has further lines

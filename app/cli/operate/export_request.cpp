@@ -2,11 +2,11 @@
 
 #include "cli/operate/verdict_output.h"
 #include "common/output/audience.h"
-#include "convert/export_with_diagram.h"
-#include "convert/server_node.h"
 #include "export/documents/summary.h"
 #include "export/plan.h"
 #include "verdict/export_trial.h"
+
+#include <QFileInfo>
 
 #include <algorithm>
 #include <iterator>
@@ -45,26 +45,10 @@ std::string describeUnusedOption(const exports::UnusedOption& unused)
     return flag + " has no effect. " + unused.reason;
 }
 
-/// Completes `options` with the settings of the last export.
-void applyProjectSettings(const exports::ExportOptions& stored, exports::ExportOptions& options)
-{
-    using Options = exports::ExportOptions;
-    for (const auto text : {&Options::name, &Options::nameSpace, &Options::notificationUrl, &Options::heartbeatUrl})
-        if ((options.*text).empty())
-            options.*text = stored.*text;
-    if (options.machineAddresses.empty())
-        options.machineAddresses = stored.machineAddresses;
-    options.keepLabTimings = options.keepLabTimings || stored.keepLabTimings;
-    options.keepsSampleJobs = options.keepsSampleJobs && stored.keepsSampleJobs;
-}
-
 std::vector<std::string> summarizeSavedExport(
     const exports::ExportResult& exported, const SavedExport& saved, const std::string& folder)
 {
-    std::vector<std::string> out = describePreservedEdits(saved.edits, folder);
-    if (!saved.leftovers.empty())
-        out.push_back("Other files in this folder, which are not part of this export: " +
-            convert::joinAbbreviated({saved.leftovers.begin(), saved.leftovers.end()}));
+    std::vector<std::string> out = describeSavedExport(saved, folder);
     for (const exports::ExportSummaryLine& line : exports::summarizeExport(exported)) {
         out.push_back(line.text);
         for (const std::string& detail : line.details)
@@ -91,7 +75,8 @@ void ExportRequest::registerFlags(Flags& flags)
     flags.boolean(
         "replace", m_mayReplace, "Update an older export, and merge your edits into it. Other folders must be empty.");
     flags.choice("on-conflict", m_onConflict, {"stop", "edits", "export"},
-        "Which lines win where your edits and the new export differ. With stop, nothing is written.");
+        "Which side wins where you and the new export have changed the same entry or file. With stop, nothing is "
+        "written.");
     flags.choice("timing", m_timing, {"production", "lab"},
         "Use production intervals, or keep those in the files. Alias: --timings.");
     flags.strings("machine", m_options.machineAddresses,
@@ -153,37 +138,32 @@ Result<WrittenExport> ExportRequest::write(const ExportInput& input, const expor
     HALAB_TRY(chosen);
     HALAB_TRY(recoverInterruptedWrite(folder));
     using enum ConflictChoice;
-    const ExportDestination destination{.folder = folder,
-        .onConflict = m_onConflict == "stop" ? Undecided
-            : m_onConflict == "edits"        ? Edits
-                                             : Generated,
-        .holdsInput = isSameFolder(input.project, folder)};
-    if (const auto stored = destination.holdsInput ? readExportSettings(folder, input.deployment) : std::nullopt;
-        stored && (target == nullptr || target == stored->target)) {
-        target = stored->target;
-        applyProjectSettings(stored->options, *chosen);
-    }
-    chosen->designFiles = input.designFiles;
-    auto exported = convert::exportWithDiagram(input.deployment,
-        target != nullptr ? *target : *exports::findExportTarget("compose"), withEarlierExport(*chosen, destination));
-    HALAB_TRY(exported);
     const ExportFolderState state = exportFolderState(folder);
-    const bool needsReplaceFlag = !m_mayReplace && state == ExportFolderState::HoldsExport;
-    const auto hasConflicts = [&] { return m_mayReplace && !findExportConflicts(*exported, destination).empty(); };
-    // Skip the trial if saving is going to fail.
-    if (m_wantsTrial && !needsReplaceFlag && state != ExportFolderState::Occupied && !hasConflicts())
-        exported = verdict::runExportTrial(std::move(*exported), progress);
-    if (state == ExportFolderState::Free && !isReadableByEveryone(input.deployment))
+    if (state == ExportFolderState::Occupied)
+        return fail(ErrorKind::InvalidInput,
+            folder +
+                (QFileInfo(QString::fromStdString(folder)).isFile()
+                        ? " is not a folder"
+                        : " already contains other files. Choose a new or empty folder"));
+    if (state == ExportFolderState::HoldsExport && !m_mayReplace)
+        return fail(
+            ErrorKind::InvalidInput, folder + " already contains an older export; add --replace to overwrite it");
+    const ConflictChoice onConflict = m_onConflict == "stop" ? Undecided : m_onConflict == "edits" ? Edits : Generated;
+    auto prepared = prepareExport(input, target, std::move(*chosen), {.folder = folder, .onConflict = onConflict});
+    HALAB_TRY(prepared);
+    ExportFolder planned = planExport(*prepared, folder);
+    if (m_wantsTrial && checkPlannedExport(*prepared, planned)) { // Skip the trial if saving is going to fail.
+        prepared->exported = verdict::runExportTrial(std::move(prepared->exported), progress);
+        planned = planExport(*prepared, folder);
+    }
+    if (state == ExportFolderState::Free && !isReadableByEveryone(input.deployment, input.opened ? input.project : ""))
         HALAB_TRY(makePrivateFolder(folder));
-    auto saved = saveExport(*exported, destination, m_mayReplace);
-    if (!saved && needsReplaceFlag)
-        saved.error().message += "; add --replace to overwrite it";
-    else if (!saved && state == ExportFolderState::HoldsExport && hasConflicts())
-        saved.error().message +=
-            "\nMake these lines agree, or choose a side: --on-conflict=edits keeps your lines, and "
-            "--on-conflict=export takes the new ones and backs up your files.";
+    auto saved = saveExport(*prepared, planned);
+    if (!saved && onConflict == Undecided && !planned.conflicts.empty())
+        saved.error().message += "\nMake both sides agree, or choose one: --on-conflict=edits keeps your edits, and "
+                                 "--on-conflict=export takes the new version and backs up your files.";
     HALAB_TRY(saved);
-    WrittenExport out{.exported = std::move(*exported)};
+    WrittenExport out{.exported = std::move(prepared->exported)};
     out.hasOpenLosses = out.exported.alertVerdicts.hasLosses() && !m_acceptsLosses;
     out.writtenCount = out.exported.files.size();
     out.summary = summarizeSavedExport(out.exported, *saved, folder);

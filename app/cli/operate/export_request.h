@@ -3,7 +3,7 @@
 // The flags and the steps of an export, for `halab export` and for the command `export` of `halab run`.
 
 #include "base/flags.h"
-#include "common/output/export_folder.h"
+#include "common/output/export_update.h"
 #include "verdict/export_trial.h"
 
 #include <string>
@@ -18,12 +18,6 @@ struct WrittenExport {
     std::vector<std::string> summary = {}, warnings = {}; ///< Lines for the user.
 };
 
-struct ExportInput {
-    deploy::Deployment deployment;
-    std::map<std::string, std::string> designFiles = {}; ///< See ExportOptions::designFiles.
-    std::string project = {}; ///< The export that holds the design, if there is one.
-};
-
 class ExportRequest {
 public:
     /// Adds all flags but those for the input, the target and the folder. This object must outlive `flags`.
@@ -31,8 +25,8 @@ public:
     /// Returns the options that the parsed flags select, or an error that names the wrong flag.
     Result<exports::ExportOptions> options() const;
     bool mayReplace() const { return m_mayReplace; }
-    /// Exports `input`, tries the files, and writes them to `folder`. If that is the input's project, its last settings
-    /// apply where no flag is given. `target` may be nullptr for that of the project, or else the default one.
+    void allowReplacing() { m_mayReplace = true; }
+    /// Exports `input`, tries the files, and writes them to `folder`. See prepareExport() for `target`.
     Result<WrittenExport> write(const ExportInput& input, const exports::ExportTarget* target,
         const std::string& folder, const verdict::TrialProgress& progress = {}) const;
 

@@ -16,16 +16,21 @@ QCborMap captureFiles(const std::string& labFolder, Files files, const QMap<QStr
     for (auto& file : files)
         if (originalTexts.contains(file.second))
             file.second = originalTexts.at(file.second);
+    return toCbor(convert::labFilesToSave(makeMachineHost()->host().disk(), labFolder, files));
+}
+
+QCborMap toCbor(const Files& files)
+{
     QCborMap out;
-    for (const auto& [path, text] : convert::labFilesToSave(makeMachineHost()->host().disk(), labFolder, files))
+    for (const auto& [path, text] : files)
         out.insert(QString::fromStdString(path), QByteArray::fromStdString(text));
     return out;
 }
 
-Files filesOf(const QCborMap& record)
+Files filesOf(const QCborMap& record, QLatin1String field)
 {
     Files out;
-    const auto files = record.value(filesField).toMap();
+    const auto files = record.value(field).toMap();
     for (const auto& path : files.keys()) {
         if (path.toString().split(u'/').contains(u".."))
             return {};

@@ -19,10 +19,11 @@ bool isReadableByEveryone(const std::string& path)
     return QFileInfo(QString::fromStdString(path)).permission(QFile::ReadOther);
 }
 
-bool isReadableByEveryone(const deploy::Deployment& deployment)
+bool isReadableByEveryone(const deploy::Deployment& deployment, const std::string& folder)
 {
-    const auto isPrivate = [](const SourceLocation& location) {
-        return QFileInfo::exists(QString::fromStdString(location.file)) && !isReadableByEveryone(location.file);
+    const auto isPrivate = [&](const SourceLocation& location) {
+        const std::string path = deploy::resolvePath(folder, location.file);
+        return QFileInfo::exists(QString::fromStdString(path)) && !isReadableByEveryone(path);
     };
     return std::ranges::none_of(deployment.servers, [&](const deploy::DeployedServer& server) {
         return isPrivate(server.location) ||

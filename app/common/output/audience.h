@@ -12,8 +12,8 @@ namespace halab::app {
 
 /// Returns true if the mode of the file lets every user read it. Returns false for a missing file.
 bool isReadableByEveryone(const std::string& path);
-/// Returns true if that holds for each file that defines or configures a server.
-bool isReadableByEveryone(const deploy::Deployment& deployment);
+/// Returns true if that holds for each file that defines or configures a server. Relative paths start at `folder`.
+bool isReadableByEveryone(const deploy::Deployment& deployment, const std::string& folder);
 
 /// Creates `folder` if it is missing, and keeps all other users out of it.
 Status makePrivateFolder(const std::string& folder);

@@ -1,120 +1,21 @@
 #include "common/output/export_folder.h"
 
 #include "base/text_file.h"
-#include "cluster/design/document.h"
-#include "deploy/sources/source.h"
+#include "common/output/export_migration.h"
+#include "common/output/output_folder.h"
+#include "convert/export_with_diagram.h"
+#include "convert/selection.h"
+#include "deploy/paths.h"
 #include "host/world.h"
-#include "lab/loading/loader.h"
 
 #include <QDir>
-#include <QDirIterator>
-#include <QFile>
 #include <QFileInfo>
 
 #include <algorithm>
-#include <functional>
+#include <array>
+#include <utility>
 
 namespace halab::app {
-
-namespace {
-
-std::unexpected<Error> exportFolderError(const std::string& folder, const std::string& reason)
-{
-    return fail(ErrorKind::InvalidInput, folder + " " + reason);
-}
-
-/// The generated files of an export, without the user's edits.
-class GeneratedFiles {
-public:
-    explicit GeneratedFiles(const exports::ExportResult& exported)
-    {
-        for (const exports::ExportedFile& file : exported.files) {
-            std::string& text = m_texts[file.path] = file.generatedText.value_or(deploy::textOf(file.lines));
-            if (file.isSecret())
-                text.pop_back(); // some receivers would send the line break along
-            // World-readable, because servers in containers run as another user.
-            m_changes.files[file.path] = {text, file.isSecret() ? 0600 : file.isScript ? 0755 : 0644};
-        }
-        for (const auto& [path, text] : exported.projectFiles)
-            m_changes.files[path] = {m_texts[path] = text, 0644};
-    }
-    GeneratedFiles(const GeneratedFiles&) = delete;
-    GeneratedFiles& operator=(const GeneratedFiles&) = delete;
-    ~GeneratedFiles() = default;
-
-    const FileChanges& changes() const { return m_changes; }
-
-private:
-    std::map<std::string, std::string> m_texts;
-    FileChanges m_changes;
-};
-
-OutputOptions outputOptionsFor(const ExportDestination& destination)
-{
-    return {.secretsFolder = exports::exportSecretsFolder,
-        .isExport = true,
-        .onConflict = destination.onConflict,
-        .keptFolder = destination.holdsInput ? exports::projectDesignFolder : ""};
-}
-
-/// Returns the files in `folder` that may describe a deployment, by their paths in it.
-std::map<std::string, std::string> readExportedTexts(const std::string& folder)
-{
-    const std::string root = QDir(QString::fromStdString(folder)).absolutePath().toStdString();
-    std::map<std::string, std::string> out;
-    for (auto& [path, text] :
-        deploy::collectFiles(makeMachineHost()->host().disk(), {root}).value_or(deploy::InputFiles()).texts)
-        out[path.substr(root.size() + 1)] = std::move(text);
-    std::erase_if(out, [](const auto& file) { return file.first.starts_with(exports::exportSecretsFolder); });
-    return out;
-}
-
-Status mergeEarlierExport(const ExportDestination& destination, exports::ExportResult& exported)
-{
-    const auto merged =
-        mergeOutput(destination.folder, GeneratedFiles(exported).changes(), outputOptionsFor(destination));
-    HALAB_TRY(merged);
-    for (exports::ExportedFile& file : exported.files)
-        if (const auto edited = merged->editedTexts.find(file.path); edited != merged->editedTexts.end()) {
-            file.generatedText = deploy::textOf(file.lines);
-            file.lines = deploy::linesOf(decodeTextFile(edited->second));
-        }
-    // Without a record, a file that this export does not have may be left over from the earlier one.
-    for (auto& [path, text] :
-        merged->formerPaths.empty() ? std::map<std::string, std::string>() : readExportedTexts(destination.folder)) {
-        std::string movedPath = path;
-        for (const auto& [name, formerName] : merged->formerNames)
-            if (path.starts_with(formerName + '/'))
-                movedPath = name + path.substr(formerName.size());
-        if (!std::ranges::contains(merged->formerPaths, path) && exported.file(movedPath) == nullptr)
-            exported.ownFiles[movedPath] = std::move(text);
-    }
-    return {};
-}
-
-Result<PreservedEdits> writeExportFiles(const exports::ExportResult& exported, const ExportDestination& destination)
-{
-    const std::string& folder = destination.folder;
-    auto edits = writeOutputFolder(folder, GeneratedFiles(exported).changes(), outputOptionsFor(destination));
-    HALAB_TRY(edits);
-    // A container mounts a folder below secrets/. So that one keeps other users out, and the files can be readable.
-    const QDir dir(QString::fromStdString(folder));
-    const auto owner = QFile::ReadOwner | QFile::WriteOwner;
-    for (const exports::ExportedFile& file : exported.files) // The umask must not keep a container out of a folder.
-        for (auto end = file.path.find('/'); end != std::string::npos; end = file.path.find('/', end + 1))
-            if (file.path.substr(0, end + 1) != exports::exportSecretsFolder)
-                QFile::setPermissions(dir.filePath(QString::fromStdString(file.path.substr(0, end))),
-                    owner | QFile::ExeOwner | QFile::ReadGroup | QFile::ExeGroup | QFile::ReadOther | QFile::ExeOther);
-    for (const exports::ExportedFile& file : exported.files)
-        if (file.isSecret() &&
-            QFile::setPermissions(
-                dir.filePath(QString::fromUtf8(exports::exportSecretsFolder)), owner | QFile::ExeOwner))
-            QFile::setPermissions(
-                dir.filePath(QString::fromStdString(file.path)), owner | QFile::ReadGroup | QFile::ReadOther);
-    return edits;
-}
-
-} // namespace
 
 ExportFolderState exportFolderState(const std::string& folder)
 {
@@ -123,28 +24,18 @@ ExportFolderState exportFolderState(const std::string& folder)
         return info.isSymLink() ? ExportFolderState::Occupied : ExportFolderState::Free;
     if (!info.isDir())
         return ExportFolderState::Occupied;
-    const QDir dir(info.filePath());
-    if (dir.isEmpty(QDir::AllEntries | QDir::Hidden | QDir::System | QDir::NoDotAndDotDot))
+    if (QDir(info.filePath()).isEmpty(QDir::AllEntries | QDir::Hidden | QDir::System | QDir::NoDotAndDotDot))
         return ExportFolderState::Free;
-    QFile readme(dir.filePath(QStringLiteral("README.md")));
-    const bool hasExportMark = readme.open(QIODevice::ReadOnly) &&
-        readme.readLine(200).trimmed() ==
-            QByteArray(exports::exportReadmeMarker.data(), qsizetype(exports::exportReadmeMarker.size()));
-    return hasExportMark ? ExportFolderState::HoldsExport : ExportFolderState::Occupied;
+    const PendingFolder files(folder);
+    const auto readme = deploy::splitLines(decodeTextFile(files.read("README.md").value_or("")));
+    return files.read(exports::projectSettingsName) || std::ranges::contains(readme, exports::exportReadmeMarker)
+        ? ExportFolderState::HoldsExport
+        : ExportFolderState::Occupied;
 }
 
-std::optional<std::string> findDesignInExport(const std::string& folder)
+bool holdsExport(const std::string& folder)
 {
-    const QFileInfo file(QString::fromStdString(folder + '/' + std::string(exports::projectDesignFolder) + "lab.yaml"));
-    return !folder.empty() && file.isFile() ? std::optional(file.absolutePath().toStdString()) : std::nullopt;
-}
-
-std::string findExportOfDesign(const std::string& labFolder)
-{
-    const QFileInfo info(QDir(QString::fromStdString(labFolder)).absolutePath());
-    return !labFolder.empty() && info.fileName().toStdString() + '/' == exports::projectDesignFolder
-        ? info.absolutePath().toStdString()
-        : "";
+    return !folder.empty() && exportFolderState(folder) == ExportFolderState::HoldsExport;
 }
 
 bool isSameFolder(const std::string& first, const std::string& second)
@@ -153,67 +44,105 @@ bool isSameFolder(const std::string& first, const std::string& second)
     return !path.isEmpty() && path == QFileInfo(QString::fromStdString(second)).canonicalFilePath();
 }
 
-std::optional<exports::ProjectSettings> readExportSettings(
-    const std::string& folder, const deploy::Deployment& deployment)
+void ExportFolder::setSettings(const exports::ProjectSettings& value)
+{
+    settings = value;
+    hasSettings = true;
+    files.write(exports::projectSettingsName, exports::formatProjectSettings(value), 0644);
+}
+
+deploy::InputFiles ExportFolder::readFiles() const
 {
     const auto machine = makeMachineHost();
-    const auto readFile = [&](std::string_view path) {
-        return machine->host().disk().read(folder + '/' + std::string(path)).value_or("");
-    };
-    return folder.empty() ? std::nullopt
-                          : exports::readProjectSettings(readFile, exports::listExportedMachines(deployment));
-}
-
-std::map<std::string, std::string> makeDesignFiles(const lab::ClusterDesign& design, const std::string& labFolder)
-{
-    if (design.origin != lab::DesignOrigin::Drawing)
-        return {};
-    const auto loaded = lab::loadExercise(makeMachineHost()->host().disk(), labFolder);
-    return lab::generateDesignFiles(design, lab::TimingPreset(loaded.value_or(lab::Exercise())));
-}
-
-exports::ExportOptions withEarlierExport(exports::ExportOptions options, const ExportDestination& destination)
-{
-    if (destination.folder.empty() || exportFolderState(destination.folder) != ExportFolderState::HoldsExport)
-        return options;
-    options.existingReleases =
-        exports::releasesOf(deploy::readDeployment(readExportedTexts(destination.folder)).deployment);
-    options.mergeEdits = std::bind_front(mergeEarlierExport, destination);
-    return options;
-}
-
-std::string findExportConflicts(const exports::ExportResult& exported, const ExportDestination& destination)
-{
-    const auto merged =
-        mergeOutput(destination.folder, GeneratedFiles(exported).changes(), outputOptionsFor(destination));
-    return merged ? merged->conflicts : std::string(); // saveExport() reports the error
-}
-
-Result<SavedExport> saveExport(
-    const exports::ExportResult& exported, const ExportDestination& destination, bool mayReplace)
-{
-    const std::string& folder = destination.folder;
-    const ExportFolderState state = exportFolderState(folder);
-    if (const QFileInfo info(QString::fromStdString(folder)); info.exists() && !info.isDir())
-        return exportFolderError(folder, "is not a folder");
-    if (state == ExportFolderState::Occupied)
-        return exportFolderError(folder, "already contains other files. Choose a new or empty folder");
-    if (state == ExportFolderState::HoldsExport && !mayReplace)
-        return exportFolderError(folder, "already contains an older export");
-    const QDir dir(QDir(QString::fromStdString(folder)).absolutePath()); // relativeFilePath() needs absolute paths.
-    ExportDestination absolute = destination;
-    absolute.folder = dir.path().toStdString();
-    auto edits = writeExportFiles(exported, absolute);
-    HALAB_TRY(edits);
-    SavedExport out{.edits = std::move(*edits), .leftovers = {}};
-    QDirIterator walk(dir.path(), QDir::Files | QDir::Hidden, QDirIterator::Subdirectories);
-    while (walk.hasNext())
-        if (const auto path = dir.relativeFilePath(walk.next()).toStdString(); !path.starts_with(".git/") &&
-            !isOutputMetadata(path) && exported.file(path) == nullptr &&
-            std::ranges::count(exported.missingValues, path, &exports::MissingValue::name) == 0)
-            out.leftovers.push_back(path);
-    std::ranges::sort(out.leftovers);
+    auto stored = deploy::collectFiles(machine->host().disk(), {files.path()}).value_or(deploy::InputFiles());
+    deploy::addReferencedFiles(machine->host().disk(), files.path(), stored);
+    deploy::InputFiles out;
+    for (auto& [path, text] : stored.texts)
+        out.texts.emplace(deploy::relativeToFolder(files.path(), path), std::move(text));
+    for (const std::string& path : stored.unread)
+        out.unread.emplace(deploy::relativeToFolder(files.path(), path));
+    out.gaps = std::move(stored.gaps);
+    for (const auto& [path, change] : files.changes()) {
+        out.unread.erase(path);
+        if (change.after)
+            out.texts[path] = decodeTextFile(*change.after);
+        else
+            out.texts.erase(path);
+    }
+    std::erase_if(out.texts, [](const auto& file) {
+        return isOutputMetadata(file.first) || roleOfExportedFile(file.first) != GeneratedFile::Role::Deployed;
+    });
+    if (hasSettings)
+        out.texts[exports::projectSettingsName] = exports::formatProjectSettings(settings);
     return out;
+}
+
+Result<deploy::Deployment> ExportFolder::readDeployment() const
+{
+    const deploy::DeploymentInput input = deploy::readDeployment(readFiles());
+    if (!input.errors.empty())
+        return std::unexpected(input.errors.front());
+    return convert::selectDeployment(input).transform(
+        [](convert::SelectedDeployment selected) { return std::move(selected.deployment); });
+}
+
+Result<ExportFolder> openExportFolder(const std::string& folder, ConflictChoice onConflict)
+{
+    HALAB_TRY(recoverInterruptedWrite(folder));
+    ExportFolder out{{.files = PendingFolder(folder), .onConflict = onConflict}};
+    if (const auto text = out.files.read(exports::projectSettingsName)) {
+        const auto settings = exports::parseProjectSettings(decodeTextFile(*text));
+        if (!settings)
+            return fail(ErrorKind::InvalidInput,
+                folder + '/' + exports::projectSettingsName +
+                    " is damaged, or a newer HA Lab has written it. Restore it, or delete it and give the export's "
+                    "settings again");
+        out.settings = *settings;
+        out.hasSettings = true;
+    }
+    HALAB_TRY(migrateExport(out));
+    return out;
+}
+
+GeneratedFile::Role roleOfExportedFile(const std::string& path)
+{
+    constexpr auto derivedFiles = std::to_array<std::string_view>(
+        {"README.md", "RECIPES.md", "REPORT.md", convert::exportDiagramFileName, ".gitignore", ".gitattributes"});
+    if (path.starts_with(exports::exportSecretsFolder))
+        return GeneratedFile::Role::Secret;
+    return std::ranges::contains(derivedFiles, path) || path.starts_with("tests/") ? GeneratedFile::Role::Derived
+                                                                                   : GeneratedFile::Role::Deployed;
+}
+
+GeneratedFiles listGeneratedFiles(const exports::ExportResult& exported)
+{
+    GeneratedFiles out;
+    for (const exports::ExportedFile& file : exported.files) {
+        // World-readable, because servers in containers run as another user.
+        GeneratedFile& generated = out[file.path] = {.content = file.generatedText.value_or(deploy::textOf(file.lines)),
+            .role = roleOfExportedFile(file.path),
+            .permissions = file.isSecret() ? 0600U
+                : file.isScript            ? 0755U
+                                           : 0644U,
+            .firstLine = file.path == "README.md" ? exports::exportReadmeMarker : std::string_view()};
+        if (file.isSecret())
+            generated.content.pop_back(); // some receivers would send the line break along
+    }
+    return out;
+}
+
+GeneratedFiles listDeployedFiles(const exports::ExportResult& exported)
+{
+    GeneratedFiles out = listGeneratedFiles(exported);
+    std::erase_if(out, [](const auto& file) { return file.second.role != GeneratedFile::Role::Deployed; });
+    return out;
+}
+
+FileChecksums withOnlyDeployedFiles(FileChecksums checksums)
+{
+    std::erase_if(
+        checksums, [](const auto& file) { return roleOfExportedFile(file.first) != GeneratedFile::Role::Deployed; });
+    return checksums;
 }
 
 } // namespace halab::app

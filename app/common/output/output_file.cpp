@@ -11,6 +11,7 @@
 #include <cstdlib>
 #include <cstring>
 #include <fcntl.h>
+#include <map>
 #include <memory>
 #include <sys/stat.h>
 #include <unistd.h>
@@ -67,7 +68,7 @@ Status checkReplaceable(const std::string& path, std::size_t size, OutputKind ki
     if (content->empty() || isEarlierOutput(kind, *content))
         return {};
     return fail(ErrorKind::InvalidInput,
-        formatText(I18n::tr("%1 already exists, and is not an earlier output of this kind. Choose another name, or "
+        formatText(I18n::tr("%1 already exists, and is not an unchanged output of this kind. Choose another name, or "
                             "delete it first."),
             {path}));
 }
@@ -104,22 +105,30 @@ Status checkOutputFile(const std::string& path, OutputKind kind, const std::vect
     return {};
 }
 
-Status writeOutputFile(const std::string& path, OutputKind kind, std::string_view bytes)
+Status writeOutputFile(const std::string& path, OutputKind kind, std::string_view bytes, std::string_view lastWritten)
 {
-    HALAB_TRY(checkOutputFile(path, kind));
+    if (lastWritten.empty() || ::access(path.c_str(), W_OK) != 0 ||
+        makeMachineHost()->host().disk().readRange(path, 0, lastWritten.size() + 1) != lastWritten)
+        HALAB_TRY(checkOutputFile(path, kind));
     if (struct stat old{}; ::stat(path.c_str(), &old) == 0 && isStream(old))
         return writeDirectly(path, old, bytes);
-    if (const auto error = loopback::applyFileChanges({{{path, {bytes}}}}, resolveSymlinks))
+    const std::string sealed = sealOutput(kind, bytes);
+    if (const auto error = loopback::applyFileChanges({{{path, {sealed}}}}, resolveSymlinks))
         return fail(ErrorKind::Io, path + ": " + std::strerror(error->errorNumber));
     return {};
 }
 
 Status writeOutputFiles(const FileChanges& files, OutputKind kind)
 {
-    for (const auto& [path, change] : files.files)
+    FileChanges sealed = files;
+    std::map<std::string, std::string> contents;
+    for (auto& [path, change] : sealed.files) {
         if (::access(path.c_str(), F_OK) == 0)
             HALAB_TRY(checkOutputFile(path, kind));
-    return makeMachineHost()->host().disk().apply(files);
+        if (change.content)
+            change.content = contents[path] = sealOutput(kind, *change.content);
+    }
+    return makeMachineHost()->host().disk().apply(sealed);
 }
 
 } // namespace halab::app

@@ -8,6 +8,7 @@
 #include <QFile>
 #include <QFileInfo>
 
+#include <algorithm>
 #include <map>
 
 namespace halab::app {
@@ -60,6 +61,17 @@ Status applyWithBackups(const std::string& folder, FileChanges changes, const Te
     return {};
 }
 
+/// Returns true if the change replaces anything but our records and what we have generated from the same input.
+bool needsBackup(const MergedFolder& folder, const std::string& path, const PendingFolder::Change& change)
+{
+    if (!change.before || change.before == change.after || (change.after && isOutputMetadata(path)))
+        return false;
+    const auto recorded = folder.record.files.find(path);
+    return recorded == folder.record.files.end() || isOutputMetadata(path) ||
+        !recorded->second.matches(*change.before) ||
+        std::ranges::contains(folder.conflicts, OutputConflict::Kind::OtherInput, &OutputConflict::kind);
+}
+
 } // namespace
 
 Result<bool> recoverInterruptedWrite(const std::string& folder)
@@ -94,42 +106,54 @@ Result<std::string> writeBackup(const std::string& folder, const std::map<std::s
     return name;
 }
 
-Result<PreservedEdits> writeOutputFolder(
-    const std::string& folder, const FileChanges& files, const OutputOptions& options)
+std::vector<std::string> listBackedUpFiles(const MergedFolder& folder)
 {
-    const auto merged = mergeOutput(folder, files, options);
-    HALAB_TRY(merged);
-    if (!merged->conflicts.empty())
-        return fail(ErrorKind::InvalidInput,
-            I18n::tr("Nothing was written, because your edits conflict with the new export:") + '\n' +
-                merged->conflicts);
-    const std::string root = folder + '/';
-    PreservedEdits out{.kept = {},
-        .backedUp = {},
-        .backupFolder = findUnusedBackupFolder(makeMachineHost()->host().disk(), root),
-        .formerNames = merged->formerNames};
-    FileChanges changes;
-    for (const std::string& path : merged->movedPaths)
-        changes.files[root + path] = {};
-    for (const auto& [path, change] : files.files)
-        changes.files[root + path] = change;
-    for (const auto& [path, text] : merged->editedTexts) {
-        FileChange& change = changes.files[root + path];
-        change.content = text;
-        if (QFileInfo::exists(QString::fromStdString(root + path))) // The user may have narrowed its permissions.
-            change.permissions.reset();
-        if (!isOutputMetadata(path))
-            out.kept.push_back(path);
-    }
-    for (const auto& [path, text] : merged->records)
-        changes.files[root + path] = {text, path.contains('/') ? 0600 : 0644};
-    TextsByPath backups;
-    for (const auto& [path, text] : merged->replacedTexts) {
-        out.backedUp.push_back(path);
-        backups[root + out.backupFolder + '/' + path] = text;
-    }
-    HALAB_TRY(applyWithBackups(folder, std::move(changes), backups, {.mergedFolders = out.formerNames}));
+    std::vector<std::string> out;
+    for (const auto& [path, change] : folder.files.changes())
+        if (needsBackup(folder, path, change))
+            out.push_back(path);
     return out;
+}
+
+Result<PreservedEdits> writeMergedFolder(const MergedFolder& folder)
+{
+    const std::string root = folder.files.path() + '/';
+    if (const std::string outdated = folder.files.findOutdatedFile(); !outdated.empty())
+        return fail(ErrorKind::InvalidInput,
+            formatText(I18n::tr("%1 has changed meanwhile, so nothing was written. Try again."), {root + outdated}));
+    PreservedEdits out{.kept = {folder.editedPaths.begin(), folder.editedPaths.end()},
+        .overruled = {},
+        .backupFolder = findUnusedBackupFolder(makeMachineHost()->host().disk(), root),
+        .formerNames = folder.files.formerNames()};
+    FileChanges changes;
+    TextsByPath backups;
+    for (const auto& [path, change] : folder.files.changes())
+        changes.files[root + path] = {change.after, change.permissions};
+    for (const std::string& path : listBackedUpFiles(folder)) {
+        backups[root + out.backupFolder + '/' + path] = *folder.files.changes().at(path).before;
+        if (folder.onConflict == ConflictChoice::Generated &&
+            std::ranges::contains(folder.conflicts, path, &OutputConflict::path))
+            out.overruled.push_back(path);
+    }
+    if (backups.empty())
+        out.backupFolder.clear();
+    HALAB_TRY(applyWithBackups(folder.files.path(), std::move(changes), backups, {.mergedFolders = out.formerNames}));
+    return out;
+}
+
+Result<PreservedEdits> writeOutputFolder(const std::string& folder, const FileChanges& files)
+{
+    MergedFolder merged{.files = PendingFolder(folder), .onConflict = ConflictChoice::Generated};
+    FileChecksums base = merged.record.files;
+    GeneratedFiles generated;
+    for (const auto& [path, change] : files.files)
+        if (change.content)
+            generated[path].content = *change.content;
+        else
+            base.try_emplace(path);
+    mergeOutput(merged, std::move(base), generated);
+    writeOutputRecord(merged.files, {.files = checksumFiles(generated, edit::ChecksumDepth::Entries)});
+    return writeMergedFolder(merged);
 }
 
 bool isOutputMetadata(std::string_view path)
@@ -147,10 +171,12 @@ std::vector<std::string> describePreservedEdits(const PreservedEdits& edits, con
         lines.push_back(I18n::tr("Kept your edits in these files:"));
     for (const auto& path : edits.kept)
         lines.push_back("  " + folder + '/' + path);
-    if (!edits.backedUp.empty())
+    if (!edits.overruled.empty())
         lines.push_back(I18n::tr("Replaced files that may have had your changes. Copy them from these backups:"));
-    for (const auto& path : edits.backedUp)
+    for (const auto& path : edits.overruled)
         lines.push_back("  " + folder + '/' + edits.backupFolder + '/' + path);
+    if (edits.overruled.empty() && !edits.backupFolder.empty())
+        lines.push_back(formatText(I18n::tr("Your previous files are in %1."), {folder + '/' + edits.backupFolder}));
     return lines;
 }
 

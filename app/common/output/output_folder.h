@@ -4,6 +4,7 @@
 
 #include "base/result.h"
 #include "common/output/output_merge.h"
+#include "host/disk.h"
 
 #include <string>
 #include <string_view>
@@ -13,19 +14,22 @@ namespace halab::app {
 
 inline constexpr std::string_view outputBackupName = ".halab-backup";
 
-/// The user's edits that writeOutputFolder() has found. Paths are relative to the folder.
+/// What has become of the user's edits. Paths are relative to the folder.
 struct PreservedEdits {
     std::vector<std::string> kept; ///< The files in which edits have survived.
-    std::vector<std::string> backedUp; ///< Those that have lost edits. The previous versions are in `backupFolder`.
-    std::string backupFolder;
-    std::map<std::string, std::string> formerNames =
-        {}; ///< Of the machines whose files have moved, by their new names.
+    std::vector<std::string> overruled; ///< Those that have lost edits in a conflict.
+    std::string backupFolder; ///< Has the previous version of each changed file that had edits. Empty if none had.
+    std::map<std::string, std::string> formerNames; ///< Of the machines whose files have moved, by their new names.
 };
 
-/// Applies all of `files` or none, merged with the user's edits. Their paths are relative to `folder`. Fails on an
-/// undecided conflict, and rather than write through a symbolic link to a folder.
-Result<PreservedEdits> writeOutputFolder(
-    const std::string& folder, const FileChanges& files, const OutputOptions& options = {});
+/// Returns the files of which writeMergedFolder() keeps a backup: all that it changes and that have the user's work.
+std::vector<std::string> listBackedUpFiles(const MergedFolder& folder);
+/// Makes all pending changes or none. Fails if one of these files has changed meanwhile, and rather than write through
+/// a symbolic link to a folder.
+Result<PreservedEdits> writeMergedFolder(const MergedFolder& folder);
+
+/// Writes `files`, whose paths are relative to `folder`. A file that only the user has changed stays as it is.
+Result<PreservedEdits> writeOutputFolder(const std::string& folder, const FileChanges& files);
 
 /// Ends a write that a killed process has left in `folder`, and returns true if it was taken back. Call it before
 /// reading a folder in order to write to it. Fails once if the user must compare a file that they have edited since.

@@ -1,14 +1,69 @@
 #include "common/output/output_kind.h"
 
+#include "base/hash.h"
 #include "base/text.h"
-#include "base/text_file.h"
 #include "base/unzip.h"
 #include "lab/recording/recording.h"
 #include "share/link_text.h"
 
+#include <QtEndian>
+
+#include <algorithm>
+
 namespace halab::app {
 
 namespace {
+
+constexpr std::size_t pngEndChunkSize = 12;
+
+std::string formatBigEndian(std::uint32_t number)
+{
+    std::string out(sizeof number, '\0');
+    qToBigEndian(number, out.data());
+    return out;
+}
+
+/// Returns the seal for `content`, or an empty string if its kind has none. Its length depends only on the kind.
+std::string formatSeal(OutputKind kind, std::string_view content)
+{
+    using namespace std::string_literals;
+    const std::string checksum = sha256Hex(content).substr(0, 16), text = "HA Lab checksum " + checksum;
+    switch (kind) {
+    case OutputKind::JUnit:
+        return "<!-- " + text + ", JUnit -->\n";
+    case OutputKind::Html:
+        return "<!-- " + text + ", HTML -->\n";
+    case OutputKind::Svg:
+        return "<!-- " + text + ", SVG -->\n";
+    case OutputKind::Pdf:
+        return "%" + text + "\n%%EOF\n";
+    case OutputKind::Patch:
+        return "# " + text + "\n";
+    case OutputKind::Png: {
+        const std::string data = "Comment\0"s + text, chunk = "tEXt" + data;
+        return formatBigEndian(std::uint32_t(data.size())) + chunk + formatBigEndian(crc32(chunk));
+    }
+    case OutputKind::Silences: { // JSON has no comments, so each bit is a space or a tab.
+        std::string out;
+        for (std::uint32_t bits = crc32(content); out.size() < 32; bits /= 2)
+            out += bits % 2 == 0 ? ' ' : '\t';
+        return out + '\n';
+    }
+    default:
+        return {};
+    }
+}
+
+/// Returns the number of bytes that follow the seal.
+std::size_t countBytesAfterSeal(OutputKind kind) { return kind == OutputKind::Png ? pngEndChunkSize : 0; }
+
+bool hasIntactSeal(OutputKind kind, std::string_view sealed)
+{
+    const std::size_t sealSize = formatSeal(kind, {}).size(), tailSize = countBytesAfterSeal(kind);
+    if (sealed.size() < sealSize + tailSize)
+        return false;
+    return sealOutput(kind, std::string(sealed).erase(sealed.size() - tailSize - sealSize, sealSize)) == sealed;
+}
 
 /// Tests who saved the workbook last. A spreadsheet program keeps the author, but changes this property.
 bool isOwnWorkbook(std::string_view content)
@@ -19,39 +74,28 @@ bool isOwnWorkbook(std::string_view content)
 
 } // namespace
 
+std::string sealOutput(OutputKind kind, std::string_view content)
+{
+    return std::string(content).insert(
+        content.size() - std::min(content.size(), countBytesAfterSeal(kind)), formatSeal(kind, content));
+}
+
 bool isEarlierOutput(OutputKind kind, std::string_view content)
 {
-    using namespace std::string_view_literals;
-    const auto contains = [&](std::string_view part) { return content.find(part) != std::string_view::npos; };
     switch (kind) {
     case OutputKind::Recording:
         return lab::looksLikeRecording(content);
-    case OutputKind::JUnit:
-        return content.starts_with('<') && contains("<testsuites name=\"halab ");
-    case OutputKind::Pdf: // Qt writes the creator in UTF-16
-        return content.starts_with("%PDF-") && contains("/Creator (\xfe\xff\0H\0A\0 \0L\0a\0b"sv);
-    case OutputKind::Html:
-        return content.starts_with("<!DOCTYPE html>") && contains("<footer>HA Lab ");
-    case OutputKind::Svg: // The end of the root element, as every release has written it
-        return content.starts_with("<svg xmlns=") &&
-            contains("\" font-family=\"Inter, 'Segoe UI', Helvetica, Arial, sans-serif\">\n");
-    case OutputKind::Patch:
-        return content.starts_with(savedPatchHeader);
-    case OutputKind::Png:
-        return content.starts_with("\x89PNG") && contains("tEXtSoftware\0HA Lab"sv);
     case OutputKind::Link:
         return trimSpace(content).find_first_of(" \n") == std::string_view::npos && share::containsLink(content);
     case OutputKind::Progress:
         return content.starts_with("{\"halab_progress\":");
-    case OutputKind::Silences: // An empty list has no place for a mark, and holds no more than an empty file.
-        return trimSpace(content) == "[]" || content.starts_with(R"([{"savedBy":"HA Lab",)");
-    case OutputKind::ResultsCsv:
-        return decodeTextFile(content).starts_with(
-            "seat,name,exercise,steps done,steps,points,minutes,hints taken,hints sent");
+    case OutputKind::ResultsCsv: // It has no place for a seal, so nothing shows whether a teacher has added to it.
+        return false;
     case OutputKind::Workbook:
         return isOwnWorkbook(content);
+    default:
+        return hasIntactSeal(kind, content);
     }
-    return false;
 }
 
 } // namespace halab::app

@@ -1,7 +1,8 @@
 #pragma once
 
-// The kinds of single files that HA Lab writes for the user, and how to recognise an earlier one.
+// The kinds of single files that HA Lab writes for the user, and how to recognise one that the user has not changed.
 
+#include <string>
 #include <string_view>
 
 namespace halab::app {
@@ -11,8 +12,10 @@ enum class OutputKind { Recording, JUnit, Pdf, Html, Svg, Png, Link, Progress, S
 /// The first line of a saved patch. git apply and patch skip it.
 inline constexpr std::string_view savedPatchHeader = "# Written by HA Lab, for git apply.\n";
 
-/// Returns true if HA Lab has written `content` as an output of this kind. The format alone does not tell, so each
-/// writer leaves a mark that other programs do not write.
+/// Returns `content` with a checksum of itself, in a place that readers skip, if people edit files of this kind.
+std::string sealOutput(OutputKind kind, std::string_view content);
+
+/// Returns true if HA Lab has written `content` as an output of this kind, and nobody has changed it since.
 bool isEarlierOutput(OutputKind kind, std::string_view content);
 
 } // namespace halab::app

@@ -1,175 +1,191 @@
 #include "common/output/output_merge.h"
 
 #include "base/edit/line_diff.h"
-#include "base/edit/line_merge.h"
 #include "base/hash.h"
-#include "base/i18n.h"
 #include "base/text.h"
 #include "base/text_file.h"
 #include "common/output/renamed_outputs.h"
-#include "host/world.h"
-#include "redact/messages.h"
+#include "export/target.h"
 
 #include <algorithm>
-#include <ranges>
+#include <sys/stat.h>
+#include <utility>
 
 namespace halab::app {
 
 namespace {
 
-using OutputTexts = std::map<std::string, std::string>;
+using Role = GeneratedFile::Role;
 
-/// The first line of a list of checksums. The other lines have the format of sha256sum.
-constexpr std::string_view checksumsHeader = "# halab-checksums 1\n";
-/// The first line of a base. A line with "@" and a path starts each file, and its lines follow behind a "|".
-constexpr std::string_view baseHeader = "# halab-base 1\n";
-
-/// Returns the lines of a record, or none if it is missing or has another version.
-std::vector<std::string> readRecordLines(const Disk& disk, const std::string& path, std::string_view header)
+bool isMergedByEntries(const std::string& path, const GeneratedFile& file)
 {
-    const std::string text = decodeTextFile(disk.read(path).value_or(""));
-    return text.starts_with(header) ? splitAt(text.substr(header.size()), '\n') : std::vector<std::string>();
+    return file.role == Role::Deployed &&
+        (path.ends_with(".yml") || path.ends_with(".yaml") || path.ends_with(".rules"));
 }
 
-OutputTexts readChecksums(const Disk& disk, const std::string& path)
+/// Returns true if `bytes` differ from the file of `checksum` at most in formatting, comments and order.
+bool hasSameMeaning(const FileChecksum& checksum, const std::string& bytes)
 {
-    OutputTexts out;
-    for (const std::string& line : readRecordLines(disk, path, checksumsHeader))
-        if (const auto gap = line.find("  "); gap != std::string::npos)
-            out[line.substr(gap + 2)] = line.substr(0, gap);
-    return out;
+    if (checksum.matches(bytes))
+        return true;
+    const auto entries =
+        checksum.entries ? edit::checksumYaml(decodeTextFile(bytes), edit::ChecksumDepth::Entries) : std::nullopt;
+    return entries && entries->checksum == checksum.entries->checksum;
 }
 
-/// Returns the stored texts that have their checksum. A release without bases may have written the files since.
-OutputTexts readBase(const Disk& disk, const std::string& path, const OutputTexts& checksums)
-{
-    OutputTexts out;
-    std::string* text = nullptr;
-    for (const std::string& line : readRecordLines(disk, path, baseHeader)) {
-        if (line.starts_with('@'))
-            text = &out[line.substr(1)];
-        else if (text != nullptr && line.starts_with('|'))
-            *text += line.substr(1) + '\n';
-    }
-    std::erase_if(out, [&](const auto& file) {
-        return !checksums.contains(file.first) || checksums.at(file.first) != sha256Hex(file.second);
-    });
-    return out;
-}
-
-void addToRecords(const std::string& path, std::string_view content, const OutputOptions& options, OutputTexts& out)
-{
-    const bool isSecret = !options.secretsFolder.empty() && path.starts_with(options.secretsFolder);
-    const std::string list = std::string(isSecret ? options.secretsFolder : "") + std::string(outputChecksumsName);
-    out.try_emplace(list, checksumsHeader).first->second += sha256Hex(content) + "  " + path + '\n';
-    if (isSecret || !options.isExport)
-        return;
-    std::string& base = out.try_emplace(std::string(outputBaseName), baseHeader).first->second += '@' + path + '\n';
-    for (const std::string_view line : edit::splitKeepingBreaks(content))
-        base += '|' + std::string(line) + (line.ends_with('\n') ? "" : "\n");
-}
-
-/// Collects the text that shows the first conflicts.
-class ConflictReport {
+class OutputMerger {
 public:
-    void add(const std::string& path, const std::string& edited, const std::vector<edit::LineConflict>& conflicts)
+    OutputMerger(MergedFolder& folder, FileChecksums base, const GeneratedFiles& generated)
+        : m_folder(folder)
+        , m_files(folder.files)
+        , m_base(std::move(base))
+        , m_generated(generated)
     {
-        const auto secrets = redact::findSecretsInFiles({{path, edited}});
-        for (const edit::LineConflict& conflict : conflicts) {
-            if (++m_count > shownMax)
-                continue;
-            m_lines.push_back(path + ':' + std::to_string(conflict.line));
-            addSide(I18n::tr("your edit:"), conflict.ours, secrets);
-            addSide(I18n::tr("the new export:"), conflict.theirs, secrets);
-        }
     }
 
-    std::string text() const
+    void run()
     {
-        const auto omitted = int(m_count) - int(shownMax);
-        return joined(m_lines, "\n") +
-            (omitted > 0 ? '\n' + I18n::tr("%n more conflict|%n more conflicts", nullptr, omitted) : "");
+        moveRenamedMachines(m_files, m_base, m_generated);
+        std::vector<std::string> absent;
+        for (const auto& [path, file] : m_generated)
+            if (m_files.read(path) || m_files.isForeign(path))
+                mergeFile(path, file, findBase(path));
+            else
+                absent.push_back(path);
+        for (const std::string& path : absent)
+            addFile(path, m_generated.at(path));
+        for (const auto& [path, checksum] : m_base)
+            if (!m_generated.contains(path) && !path.starts_with(exports::exportSecretsFolder))
+                removeFile(path, checksum);
     }
 
 private:
-    static constexpr std::size_t shownMax = 3;
-
-    void addSide(const std::string& title, std::vector<std::string> lines, const redact::SecretSet& secrets)
+    const FileChecksum* findBase(const std::string& path) const
     {
-        constexpr std::size_t linesMax = 4;
-        if (lines.size() > linesMax) {
-            lines.resize(linesMax);
-            lines.back() = "…";
-        }
-        m_lines.push_back("  " + title + (lines.empty() ? ' ' + I18n::tr("no line") : ""));
-        for (const std::string& line : lines)
-            m_lines.push_back("    " + redact::redactExcerpt(line, secrets));
+        const auto found = m_base.find(path);
+        return found == m_base.end() ? nullptr : &found->second;
     }
 
-    std::vector<std::string> m_lines;
-    std::size_t m_count = 0;
-};
+    bool isAsRecorded(const std::string& path, const std::string& bytes) const
+    {
+        const auto found = m_folder.record.files.find(path);
+        return found != m_folder.record.files.end() && found->second.matches(bytes);
+    }
 
-/// Merges a file that both sides have changed. `base` is nullptr if it is not known.
-edit::LineMerge mergeOutputFile(
-    const std::string* base, const std::string& edited, const std::string& generated, edit::MergeSide winner)
-{
-    const std::string decoded = decodeTextFile(edited);
-    if (base == nullptr)
-        return {.text = winner == edit::MergeSide::Ours ? edited : generated,
-            .conflicts = edit::listLineDifferences(decoded, generated)};
-    edit::LineMerge out = edit::mergeLines(*base, decoded, generated, winner);
-    out.text = edit::encodeLikeOriginal(out.text, edited).value_or(out.text);
-    return out;
-}
+    bool prefersGenerated() const { return m_folder.onConflict == ConflictChoice::Generated; }
+
+    /// Returns true if the generated side wins.
+    bool addConflict(OutputConflict::Kind kind, const std::string& path, edit::MergeConflict entry = {})
+    {
+        m_folder.conflicts.push_back({.kind = kind, .path = path, .entry = std::move(entry)});
+        return prefersGenerated();
+    }
+
+    void mergeFile(const std::string& path, const GeneratedFile& file, const FileChecksum* base)
+    {
+        const std::string bytes = m_files.read(path).value_or("");
+        if (m_files.isForeign(path)) {
+            const bool wouldChange = bytes != file.content && (base == nullptr || !hasSameMeaning(*base, file.content));
+            if (!wouldChange || !addConflict(OutputConflict::Kind::Linked, path))
+                return;
+        }
+        m_mergedCopies.emplace(fileNameOf(path), bytes);
+        const auto marker = file.firstLine.empty() ? std::string::npos : bytes.find(file.firstLine);
+        const std::string title = bytes.substr(0, marker == std::string::npos ? 0 : marker);
+        const std::string merged = mergeContent(path, bytes.substr(title.size()), file, base);
+        if (merged != file.content)
+            m_folder.editedPaths.insert(path);
+        m_files.write(path, title + merged, file.permissions);
+    }
+
+    /// A file without edits gets LF line endings back, and so does any script.
+    std::string mergeContent(
+        const std::string& path, const std::string& bytes, const GeneratedFile& file, const FileChecksum* base)
+    {
+        const std::string text = decodeTextFile(bytes);
+        std::string kept =
+            (file.permissions & S_IXUSR) != 0 || (text != bytes && isAsRecorded(path, bytes)) ? text : bytes;
+        if (bytes == file.content || (base != nullptr && base->matches(bytes) && isAsRecorded(path, bytes)))
+            return file.content;
+        if (text == file.content || (base != nullptr && base->sha256 == sha256Hex(file.content)))
+            return kept;
+        const auto encode = [&](const std::string& merged) {
+            return edit::encodeLikeOriginal(merged, kept).value_or(merged);
+        };
+        if (base != nullptr && base->matches(bytes))
+            return encode(file.content);
+        const auto winner = prefersGenerated() ? edit::MergeSide::Theirs : edit::MergeSide::Ours;
+        if (!isMergedByEntries(path, file)) {
+            if (isAsRecorded(path, bytes))
+                return file.content;
+        } else if (base != nullptr && base->entries) {
+            if (auto merged = edit::mergeYaml(*base->entries, text, file.content, winner)) {
+                for (edit::MergeConflict& conflict : merged->conflicts)
+                    addConflict(OutputConflict::Kind::Edited, path, std::move(conflict));
+                return encode(merged->text);
+            }
+        }
+        const bool isSecret = file.role == Role::Secret;
+        const edit::MergeConflict whole{.ours = isSecret ? "" : text, .theirs = isSecret ? "" : file.content};
+        return addConflict(OutputConflict::Kind::Edited, path, whole) ? file.content : kept;
+    }
+
+    void addFile(const std::string& path, const GeneratedFile& file)
+    {
+        const FileChecksum* base = file.role == Role::Deployed ? findBase(path) : nullptr;
+        if (base == nullptr)
+            return m_files.write(path, findEditedCopy(path, file).value_or(file.content), file.permissions);
+        const std::string renamed = findRenamedFile(m_files, path, *base, m_generated);
+        if (!hasSameMeaning(*base, file.content))
+            addConflict(OutputConflict::Kind::Missing, path, {.title = renamed});
+        if (prefersGenerated() && renamed.empty())
+            m_files.write(path, file.content, file.permissions);
+        else if (prefersGenerated())
+            mergeFile(renamed, file, base);
+    }
+
+    /// Returns the merged text of another machine's copy of a new file, so that a new machine gets the user's edits.
+    std::optional<std::string> findEditedCopy(const std::string& path, const GeneratedFile& file) const
+    {
+        const auto copy = std::ranges::find_if(m_folder.editedPaths, [&](const std::string& other) {
+            return fileNameOf(other) == fileNameOf(path) && m_generated.contains(other) &&
+                m_generated.at(other).content == file.content;
+        });
+        return file.role == Role::Deployed && copy != m_folder.editedPaths.end() ? m_files.read(*copy) : std::nullopt;
+    }
+
+    void removeFile(const std::string& path, const FileChecksum& base)
+    {
+        const auto bytes = m_files.read(path);
+        const bool isEdited = m_files.isForeign(path) ||
+            (bytes && !hasSameMeaning(base, *bytes) && !isAsRecorded(path, *bytes) &&
+                !m_mergedCopies.contains({std::string(fileNameOf(path)), *bytes}));
+        if (!isEdited || addConflict(OutputConflict::Kind::Dropped, path))
+            m_files.remove(path);
+    }
+
+    MergedFolder& m_folder;
+    PendingFolder& m_files;
+    FileChecksums m_base;
+    const GeneratedFiles& m_generated;
+    /// The names and the former contents of the merged files. A machine may go if another one has the same edits.
+    std::set<std::pair<std::string, std::string>> m_mergedCopies;
+};
 
 } // namespace
 
-Result<MergedOutput> mergeOutput(const std::string& folder, const FileChanges& files, const OutputOptions& options)
+FileChecksums checksumFiles(const GeneratedFiles& files, edit::ChecksumDepth depth)
 {
-    const auto machine = makeMachineHost();
-    const Disk& disk = machine->host().disk();
-    const std::string root = folder + '/';
-    auto checksums = readChecksums(disk, root + std::string(outputChecksumsName));
-    checksums.merge(readChecksums(disk, root + std::string(options.secretsFolder) + std::string(outputChecksumsName)));
-    const OutputTexts base = readBase(disk, root + std::string(outputBaseName), checksums);
-    const RenamedOutputs renamed(options.isExport ? checksums : OutputTexts(), files);
-    MergedOutput out;
-    out.formerNames = renamed.formerNames();
-    std::ranges::copy(std::views::keys(checksums), std::back_inserter(out.formerPaths));
-    ConflictReport conflicts;
-    for (const auto& [path, change] : files.files) {
-        const std::string generated(change.content.value_or(""));
-        if (change.content)
-            addToRecords(path, generated, options, out.records);
-        const std::string source = disk.exists(root + path) ? path : renamed.formerPathOf(path);
-        if (const auto file = disk.follow(root + source); !file || !file->isRegular)
-            continue;
-        if (source != path)
-            out.movedPaths.push_back(source);
-        auto edited = disk.read(root + source);
-        HALAB_TRY(edited);
-        const bool isKept = !options.keptFolder.empty() && path.starts_with(options.keptFolder);
-        if (change.content == std::string_view(*edited) || (!isKept && sha256Hex(*edited) == checksums[source]))
-            continue;
-        if (isKept || (change.content && sha256Hex(generated) == checksums[source])) {
-            out.editedTexts[path] = std::move(*edited);
-            continue;
-        }
-        const bool prefersGenerated = options.onConflict == ConflictChoice::Generated;
-        edit::LineMerge merge = mergeOutputFile(base.contains(source) ? &base.at(source) : nullptr, *edited, generated,
-            prefersGenerated ? edit::MergeSide::Theirs : edit::MergeSide::Ours);
-        if (!options.secretsFolder.empty() && path.starts_with(options.secretsFolder))
-            std::ranges::fill(merge.conflicts, edit::LineConflict{.line = 1, .ours = {"***"}, .theirs = {"***"}});
-        if (options.onConflict == ConflictChoice::Undecided)
-            conflicts.add(source, *edited, merge.conflicts);
-        if (prefersGenerated && !merge.conflicts.empty())
-            out.replacedTexts[source] = *edited;
-        if (change.content && merge.text != generated)
-            out.editedTexts[path] = std::move(merge.text);
-    }
-    out.conflicts = conflicts.text();
+    FileChecksums out;
+    for (const auto& [path, file] : files)
+        out[path] = {.sha256 = sha256Hex(file.content),
+            .entries = isMergedByEntries(path, file) ? edit::checksumYaml(file.content, depth) : std::nullopt};
     return out;
+}
+
+void mergeOutput(MergedFolder& folder, FileChecksums base, const GeneratedFiles& generated)
+{
+    OutputMerger(folder, std::move(base), generated).run();
 }
 
 } // namespace halab::app

@@ -1,27 +1,20 @@
 #pragma once
 
-// Recognizes that the files of an export have only been renamed with their machine, so that hand edits can follow.
+// Recognizes the files of an export that only have another name, so that hand edits can follow them.
 
-#include "host/disk.h"
+#include "common/output/output_merge.h"
 
-#include <map>
 #include <string>
 
 namespace halab::app {
 
-/// The machines whose folder or .env file has another name than in the previous version of an output folder.
-class RenamedOutputs {
-public:
-    /// `previous` has the checksums of the previous version, by path.
-    RenamedOutputs(const std::map<std::string, std::string>& previous, const FileChanges& files);
+/// Finds the machines whose folder or .env file has another name in `generated` than in `base`. Gives their files the
+/// new name, in `folder` and in `base`.
+void moveRenamedMachines(PendingFolder& folder, FileChecksums& base, const GeneratedFiles& generated);
 
-    /// Returns the former names, by the new ones.
-    const std::map<std::string, std::string>& formerNames() const { return m_formerNames; }
-    /// Returns the path that a file had in the previous version.
-    std::string formerPathOf(const std::string& path) const;
-
-private:
-    std::map<std::string, std::string> m_formerNames;
-};
+/// Returns the user's own file beside the missing `path` that has most of the entries of `base`, or an empty string if
+/// none has more than half of them.
+std::string findRenamedFile(
+    const PendingFolder& folder, const std::string& path, const FileChecksum& base, const GeneratedFiles& generated);
 
 } // namespace halab::app

@@ -375,7 +375,7 @@ void LabPage::confirmRestart()
     };
     if (m_cluster->isCluster() && m_cluster->hasUnsavedWork())
         return askConfirmation(this, tr("Start this cluster over?"),
-            m_cluster->savedFolder().isEmpty()
+            m_cluster->savedFolder().isEmpty() && m_cluster->project().folder.empty()
                 ? tr("The cluster returns to its first state. You lose the nodes that you added and all your changes.")
                 : tr("The cluster returns to its saved state. You lose the changes that you have made since."),
             tr("Start over"), startOver);

@@ -65,7 +65,7 @@ MainWindow::MainWindow(const QString& labsFolder, QWidget* parent)
     m_runningClusters = new RunningClusters(*m_pages, *m_explainer, *m_labs, *m_drill);
     connect(homePage(), &HomePage::watchClusterRequested, m_runningClusters, &RunningClusters::choose);
     m_export = new LabExport(*m_controller, *m_pages);
-    connect(m_export, &LabExport::saveRequested, m_labs, &LabOpener::saveCluster);
+    connect(m_labs, &LabOpener::projectSaveRequested, m_export, &LabExport::saveProject);
     connectPairPage(*m_controller, *m_pages, *m_labs);
     connectOpenMenu(*m_pages);
     new ExportChooser(*m_controller, *m_pages, *m_labs, *m_export);

@@ -7,6 +7,7 @@
 #include "deploy/paths.h"
 #include "deploy/sources/folders.h"
 #include "deploy/sources/other_tools.h"
+#include "export/project.h"
 #include "lint/linter.h"
 #include "lint/server_facts.h"
 
@@ -149,6 +150,9 @@ Result<SelectedDeployment> selectDeployment(const deploy::DeploymentInput& input
     if (ranked.size() > 1)
         restoreServerNames(out.deployment);
     assumeMissingFiles(input, out.deployment);
+    if (const auto file = input.files.find(exports::projectSettingsName); file != input.files.end())
+        if (const auto settings = exports::parseProjectSettings(file->second))
+            exports::applyProjectSettings(*settings, out.deployment);
     for (const RankedDeployment& other : ranked) {
         if (other.name == out.name)
             continue;

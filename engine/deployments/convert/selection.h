@@ -18,7 +18,8 @@ struct SelectedDeployment {
     std::vector<std::string> otherNames; ///< The deployments that were left out, best first.
 };
 
-/// Returns the deployment that `input.options` names, or else the most complete one, after assumeMissingFiles().
+/// Returns the deployment that `input.options` names, or else the most complete one, after assumeMissingFiles(). If the
+/// input has the settings of an export, they complete it.
 /// Returns an error with the likely reason if the input has no Prometheus or Alertmanager.
 Result<SelectedDeployment> selectDeployment(const deploy::DeploymentInput& input);
 

@@ -1,5 +1,7 @@
 #include "deploy/deployment.h"
 
+#include "base/yaml_access.h"
+
 #include <algorithm>
 
 namespace halab::deploy {
@@ -67,6 +69,13 @@ bool Deployment::mayResolveExternally(std::string_view site, std::string_view na
         return label.find('.') == std::string_view::npos && (isNumbered || !domain.coversOnlyPodNames);
     };
     return std::ranges::contains(sitesWithExternalNames, site) && std::ranges::none_of(knownDomains, isCoveredBy);
+}
+
+bool isExportedRuleGroup(const yaml::Node& group)
+{
+    return yaml::memberText(&group, "name") == "high-availability" &&
+        std::ranges::any_of(yaml::itemsOf(&group, "rules"),
+            [](const yaml::Node& rule) { return yaml::memberText(&rule, "alert") == "PrometheusMissesAlertmanagers"; });
 }
 
 bool Deployment::isExport() const

@@ -26,6 +26,9 @@ namespace halab::deploy {
 /// Starts the rule file that every export generates anew. A PrometheusRule loses this line, so the reader restores it.
 inline constexpr std::string_view generatedRulesHeader = "# The pair watches itself. Written by the export";
 
+/// Returns true if `group` is the rule group of that file.
+bool isExportedRuleGroup(const yaml::Node& group);
+
 enum class ServerKind { Prometheus, Alertmanager, Other };
 
 struct Version {
@@ -297,6 +300,13 @@ struct IgnoredSetting {
     std::string subject; ///< the server or alert that the setting was meant for
 };
 
+/// What a design says about a server, and the files of its export do not. Each text is empty if it is not known.
+struct DesignedServer {
+    std::string name, machine, zone, address;
+
+    bool operator==(const DesignedServer&) const = default;
+};
+
 struct Deployment {
     bool isLab = false; ///< read from a lab, whose intervals are shortened for teaching
     bool hasRealIntervals = false; ///< True for a lab whose intervals and releases are meant for real servers.
@@ -314,6 +324,10 @@ struct Deployment {
     /// address that did not respond.
     std::vector<Gap> gaps = {};
     bool isRunning = false; ///< True if the deployment was read from running servers, not from files.
+    /// Only for an export that was opened with its settings: by DeployedServer::name, and the addresses of the scrape
+    /// targets that exist only in its lab.
+    std::map<std::string, DesignedServer> designedServers = {};
+    std::set<std::string> sampleTargets = {};
 
     std::vector<const DeployedServer*> serversOfKind(ServerKind kind) const;
     const DeployedServer* server(std::string_view name) const;

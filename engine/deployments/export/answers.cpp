@@ -40,6 +40,12 @@ Status validateMachineAddress(const std::string& address)
     return fail(ErrorKind::InvalidInput, "enter an IP address, such as 192.0.2.11 or 2001:db8::11");
 }
 
+bool isSecretFilePath(std::string_view text)
+{
+    static const Regex path = *Regex::compileAnchored(std::string(exportSecretsFolder) + R"([\w.-]+/\w[\w.-]*)");
+    return path.matches(text) && !text.contains("..");
+}
+
 Status validateReceiverUrl(const std::string& url)
 {
     const auto parsed = parseUrl(url);

@@ -14,6 +14,8 @@ namespace halab::exports {
 
 namespace {
 
+constexpr char exampleNetwork[] = "192.0.2.";
+
 /// Replaces the characters that mean something in a shell or a path. Letters of all scripts stay.
 std::string asShellWord(const std::string& name)
 {
@@ -24,13 +26,21 @@ std::string asShellWord(const std::string& name)
     return out;
 }
 
-/// Returns the machine and zone that the server has in a design or in an earlier export, with sanitized names. Returns
-/// an empty placement for any other server, because the export is meant to improve on an existing deployment's
-/// placement.
-deploy::ServerPlacement designedPlacement(const PlannedServer& member)
+/// Returns the value for PlannedServer::designedPlacement, with sanitized names.
+deploy::ServerPlacement findDesignedPlacement(const deploy::Deployment& input, const deploy::DeployedServer& server)
 {
-    const bool isDesigned = member.server != nullptr && member.keepsPlacement;
-    deploy::ServerPlacement out = isDesigned ? member.server->placement : deploy::ServerPlacement{};
+    using enum deploy::ServerPlacement::Source;
+    const deploy::ServerPlacement& own = server.placement;
+    const auto isBeside = [&](const deploy::DeployedServer& other) {
+        return other.kind == deploy::ServerKind::Other || other.placement.machine == own.machine;
+    };
+    const auto stored = input.designedServers.find(server.name);
+    deploy::ServerPlacement out;
+    // The files of an export for one machine cannot say where the design has its servers.
+    if (!input.designedServers.empty() && (own.source != Design || std::ranges::all_of(input.servers, isBeside)))
+        out = stored != input.designedServers.end() ? placementOf(stored->second) : out;
+    else if (own.source == Design || (own.source == Files && input.isExport() && lab::parseHostAlias(own.machine)))
+        out = own; // A single Docker host has a description instead of a name.
     out.zone = asShellWord(out.zone);
     out.machine = escapeLineForDisplay(out.machine);
     return out;
@@ -40,9 +50,9 @@ void addDesignedMachines(ExportPlan& plan)
 {
     for (const ServerGroup* group : {&plan.prometheus, &plan.alertmanager})
         for (const PlannedServer& member : group->members)
-            if (auto placement = designedPlacement(member); !placement.machine.empty() &&
+            if (const auto& placement = member.designedPlacement; !placement.machine.empty() &&
                 !std::ranges::contains(plan.machinePlacements, placement.machine, &deploy::ServerPlacement::machine))
-                plan.machinePlacements.push_back(std::move(placement));
+                plan.machinePlacements.push_back(placement);
     const auto sortKey = [](const deploy::ServerPlacement& placement) {
         return std::pair(placement.machine.size(), placement.machine);
     }; // 2 before 10
@@ -56,14 +66,14 @@ void assignGroupToMachines(ServerGroup& group, std::vector<deploy::ServerPlaceme
     std::set<std::size_t> taken;
     std::vector<PlannedServer*> unassigned;
     for (PlannedServer& member : group.members) {
-        const std::string designedMachine = designedPlacement(member).machine;
+        const std::string& designedMachine = member.designedPlacement.machine;
         const auto found = std::ranges::find(machines, designedMachine, &deploy::ServerPlacement::machine);
         member.machineIndex = static_cast<std::size_t>(found - machines.begin());
         if (designedMachine.empty() || !taken.insert(member.machineIndex).second)
             unassigned.push_back(&member);
     }
     for (PlannedServer* member : unassigned) {
-        const std::string zone = designedPlacement(*member).zone;
+        const std::string& zone = member->designedPlacement.zone;
         std::size_t freeIndex = 0;
         while (taken.contains(freeIndex) ||
             (freeIndex < machines.size() && !zone.empty() && machines[freeIndex].zone != zone))
@@ -106,7 +116,7 @@ std::vector<std::string> chooseMachineAddresses(const ExportPlan& plan)
     constexpr std::size_t firstExampleHost = 11;
     for (std::size_t i = 0; i < out.size(); ++i)
         for (std::size_t host = firstExampleHost + i; out[i].empty(); ++host)
-            if (const std::string address = "192.0.2." + std::to_string(host); !std::ranges::contains(out, address))
+            if (const std::string address = exampleNetwork + std::to_string(host); !std::ranges::contains(out, address))
                 out[i] = address;
     return out;
 }
@@ -119,21 +129,27 @@ const PlannedServer* ServerGroup::memberOnMachine(std::size_t machine) const
     return found == members.end() ? nullptr : &*found;
 }
 
+deploy::ServerPlacement placementOf(const deploy::DesignedServer& server)
+{
+    return {.machine = server.machine,
+        .zone = server.zone,
+        .source = deploy::ServerPlacement::Source::Design,
+        .address = server.address};
+}
+
+bool isExampleAddress(std::string_view address) { return address.starts_with(exampleNetwork); }
+
 void assignMachines(ExportPlan& plan, const deploy::Deployment& input)
 {
-    using enum deploy::ServerPlacement::Source;
-    const bool isExport = input.isExport();
     for (ServerGroup* group : {&plan.prometheus, &plan.alertmanager})
         for (PlannedServer& member : group->members)
-            if (member.server != nullptr) // A single Docker host has a description instead of a name.
-                member.keepsPlacement = member.server->placement.source == Design ||
-                    (isExport && member.server->placement.source == Files &&
-                        lab::parseHostAlias(member.server->placement.machine));
+            if (member.server != nullptr)
+                member.designedPlacement = findDesignedPlacement(input, *member.server);
     addDesignedMachines(plan);
     assignGroupToMachines(plan.prometheus, plan.machinePlacements);
     assignGroupToMachines(plan.alertmanager, plan.machinePlacements);
     plan.machineNames = chooseMachineNames(plan.machinePlacements);
-    plan.machineAddresses = chooseMachineAddresses(plan);
+    plan.machineAddresses = plan.defaultMachineAddresses = chooseMachineAddresses(plan);
 }
 
 std::vector<ExportedMachine> listExportedMachines(const deploy::Deployment& deployment)
@@ -157,7 +173,7 @@ void reportPlacementChanges(const ExportTarget& target, const ExportPlan& plan, 
     const auto nameOf = [&](std::size_t machine) { return plan.machineNames[machine]; };
     for (const ServerGroup* group : {&plan.prometheus, &plan.alertmanager})
         for (const PlannedServer& member : group->members) {
-            const std::string designedMachine = designedPlacement(member).machine;
+            const std::string& designedMachine = member.designedPlacement.machine;
             if (!designedMachine.empty() && plan.machinePlacements[member.machineIndex].machine != designedMachine)
                 out.changeNotes.push_back("`" + member.server->name + "` shares the machine `" + designedMachine +
                     "` with another server of its kind. Here it runs on " +
@@ -175,8 +191,10 @@ std::size_t countZones(const ServerGroup& group)
 {
     std::set<std::string> zones;
     for (const PlannedServer& member : group.members)
-        if (member.server != nullptr && !member.server->placement.zone.empty())
-            zones.insert(member.server->placement.zone);
+        if (member.server != nullptr)
+            zones.insert(
+                (member.designedPlacement.machine.empty() ? member.server->placement : member.designedPlacement).zone);
+    zones.erase(std::string());
     return zones.size();
 }
 

@@ -26,6 +26,20 @@ bool isPlainName(std::string_view name)
     return !name.empty() && name.size() <= 63 && name.front() != '-' && std::ranges::all_of(name, isPlain);
 }
 
+/// Returns the name of the next member of `group`. `server` is nullptr if the export adds it.
+std::string chooseDesignedName(
+    const deploy::Deployment& deployment, const ServerGroup& group, const deploy::DeployedServer* server)
+{
+    std::string name = server != nullptr ? server->name : std::string();
+    if (const auto stored = deployment.designedServers.find(name);
+        stored != deployment.designedServers.end() && deployment.server(stored->second.name) == nullptr)
+        name = stored->second.name;
+    const auto isTaken = [&] { return std::ranges::contains(group.members, name, &PlannedServer::designedName); };
+    for (std::size_t number = group.size() + 1; !isPlainName(name) || isTaken(); ++number)
+        name = programName(group.kind) + "-" + std::to_string(number);
+    return name;
+}
+
 void addGroupMembers(const deploy::Deployment& deployment, const PlatformTraits& platform, ServerGroup& group,
     std::vector<std::string>& omissionNotes)
 {
@@ -43,12 +57,15 @@ void addGroupMembers(const deploy::Deployment& deployment, const PlatformTraits&
         (deployment.isLab || peerWaitFitsGroupIntervals(*servers.front(), platform.minAlertmanagers)))
         servers.resize(platform.minAlertmanagers, nullptr);
     for (std::size_t i = 0; i < servers.size(); ++i) {
-        const bool hasName = servers[i] != nullptr && isPlainName(servers[i]->name);
+        const std::string designedName = chooseDesignedName(deployment, group, servers[i]);
         const std::size_t shard = i % group.shardCount, replica = i / group.shardCount;
         const std::string name = shard == 0
-            ? platform.serverNameOf(group.kind, hasName ? servers[i]->name : "", replica)
+            ? platform.serverNameOf(group.kind, designedName, replica)
             : platform.statefulSetOf(group.kind) + "-shard-" + std::to_string(shard) + "-" + std::to_string(replica);
-        group.members.push_back({.server = servers[i], .name = name, .host = platform.hostNameOf(group.kind, name)});
+        group.members.push_back({.server = servers[i],
+            .name = name,
+            .host = platform.hostNameOf(group.kind, name),
+            .designedName = designedName});
     }
 }
 

@@ -25,6 +25,7 @@ namespace halab::exports {
 using edit::operator/;
 
 struct HeartbeatRouting;
+struct SampleTargets;
 
 /// The naming rules, folders and capabilities that differ between export targets.
 struct PlatformTraits {
@@ -79,7 +80,10 @@ struct PlannedServer {
     /// The machine on which this server runs, as an index into ExportPlan::machineAddresses. A machine has at most one
     /// server of each kind.
     std::size_t machineIndex = 0;
-    bool keepsPlacement = false; ///< True if a design or an earlier export has chosen its machine.
+    std::string designedName = {}; ///< Its name on a target that lets the user choose one.
+    /// The machine that a design or an earlier export has chosen. Empty for any other server, because the export is
+    /// meant to improve on an existing deployment's placement.
+    deploy::ServerPlacement designedPlacement = {};
 };
 
 /// The files that one server reads, with paths relative to its configuration folder. prometheus.yml or alertmanager.yml
@@ -146,7 +150,7 @@ inline constexpr std::string_view escapedHelmBraces = "{{`{{`}}";
 /// A secret URL from ExportOptions, which the export writes to a file of its own.
 struct GivenSecret {
     std::string path; ///< Below exportSecretsFolder.
-    std::string url;
+    std::string url; ///< As in the options, so it may only name the file.
     /// What alertmanager.yml has in its place: the path at which the server reads the file. Debian 12 has no url_file,
     /// so there it is a dummy URL, which the installation replaces.
     std::string reference;
@@ -176,7 +180,7 @@ struct ExportPlan {
     std::vector<std::string> otherServiceNames;
     /// Resolves the addresses that the servers used before the export.
     std::optional<lint::AddressResolver> originalAddresses;
-    std::vector<std::string> machineAddresses;
+    std::vector<std::string> machineAddresses, defaultMachineAddresses; ///< With and without those of the options.
     /// Name and zone of each machine in the lab's design, in the order of `machineAddresses`. The name is empty for a
     /// machine that the design does not have.
     std::vector<deploy::ServerPlacement> machinePlacements;
@@ -184,6 +188,7 @@ struct ExportPlan {
     std::vector<std::string> omissionNotes, changeNotes; ///< What was left out, and what was changed.
     std::vector<MissingValue> missingValues; ///< Without their places, which depend on the target's files.
     std::vector<GivenSecret> givenSecrets;
+    std::set<std::string> secretPaths; ///< Those of all secret files in the export.
     /// The secret files that Helm must read into values of the chart, by the path of the value. The operator does not
     /// let Alertmanager read these from files.
     std::map<std::string, std::string> secretChartValues;
@@ -218,6 +223,8 @@ Result<deploy::Deployment> withoutOperator(deploy::Deployment deployment);
 Result<ExportPlan> makeExportPlan(const deploy::Deployment& deployment, const PlatformTraits& platform,
     const ExportOptions& options, redact::Redactor redactor);
 
+ProjectSettings makeProjectSettings(const ExportTarget& target, const ExportPlan& plan, const SampleTargets& samples);
+
 // The steps of makeExportPlan().
 
 /// Fills `group.arguments` with the command-line flags to export. A flag is exported only if every server in the group
@@ -228,6 +235,9 @@ void planArguments(
 /// Assigns each server to a machine. Follows the lab's design, except that no machine gets two servers of one kind.
 /// A machine keeps the address that it has in the input, or else gets an example address.
 void assignMachines(ExportPlan& plan, const deploy::Deployment& input);
+deploy::ServerPlacement placementOf(const deploy::DesignedServer& server);
+/// Returns true for an address that the export has invented, and that the user must replace.
+bool isExampleAddress(std::string_view address);
 /// Adds notes to `out` on how the export's server placement differs from the lab's: which servers moved to another
 /// machine, and which machines were renamed.
 void reportPlacementChanges(const ExportTarget& target, const ExportPlan& plan, ExportResult& out);
@@ -262,6 +272,8 @@ void findDeadAddresses(const deploy::Deployment& deployment, ExportPlan& plan);
 /// none. `ownFolder` is as for moveSecretsToFiles(). See webhooks.cpp.
 Status connectWebhooks(
     deploy::YamlEditor& file, ExportPlan& plan, const HeartbeatRouting& routing, const std::string& ownFolder);
+/// Returns true if the `url` or `url_file` of a webhook is what an earlier export wrote for its setting `earlierUrl`.
+bool isEarlierUrl(const std::string& earlierUrl, const std::string& value);
 /// Returns the name of the lab node that receives notifications, or "webhook" by default.
 std::string findLabReceiver(const deploy::Deployment& deployment, const ExportPlan& plan);
 /// Replaces dns_sd_configs with static targets if the DNS names resolve to exported servers. Takes the text of a
@@ -321,6 +333,7 @@ struct HaRuleOptions {
 AddedRules renderHaRules(const ExportPlan& plan, const HaRuleOptions& options);
 /// Returns the list of rule groups with which a release of the chart notices a stopped Prometheus.
 AddedRules renderChartDownRule(const ExportPlan& plan);
+bool isChartDownGroup(const yaml::Node& group); ///< Returns true for the group of that list.
 /// Returns true if an export adds a rule of this name to watch the servers.
 bool isAddedAlert(std::string_view name);
 /// Guesses the severity that pages someone, for example "critical". Picks the most urgent value that the deployment

@@ -1,33 +1,38 @@
 #pragma once
 
-// The files by which an export of a design is also its project: the design, and the settings of the export.
+// The file .halab-export. The files of an export are its design, and this one has only what they cannot say: the
+// settings of the export, and the machines of a design whose target has none.
 
-#include "export/target.h"
+#include "deploy/deployment.h"
 
-#include <functional>
+#include <map>
 #include <optional>
+#include <set>
 #include <string>
 #include <string_view>
 
 namespace halab::exports {
 
-inline constexpr std::string_view projectDesignFolder = ".halab-design/", projectSettingsName = ".halab-export";
+inline constexpr char projectSettingsName[] = ".halab-export";
 
-/// Returns the value for ExportResult::projectFiles. It is empty if the options have no design.
-std::map<std::string, std::string> makeProjectFiles(const ExportTarget& target, const ExportPlan& plan);
-
-/// What the next export of a project takes over from the last one.
+/// Most fields are those of ExportOptions. None holds a secret.
 struct ProjectSettings {
-    const ExportTarget* target = nullptr;
-    ExportOptions options;
+    std::string target = {}, name = {}, nameSpace = {};
+    std::string notificationUrl = {}, heartbeatUrl = {}; ///< For a secret URL, the path of its file in the export.
+    bool keepLabTimings = false, keepsSampleJobs = true;
+    /// The addresses that were given for the export and not in its input, by the name of their machine.
+    std::map<std::string, std::string> givenAddresses = {};
+    std::map<std::string, deploy::DesignedServer> servers = {}; ///< By their names in the export.
+    std::set<std::string> sampleTargets = {};
+
+    bool operator==(const ProjectSettings&) const = default;
 };
 
-/// Returns the text of a file of the export, or an empty string.
-using ProjectFileReader = std::function<std::string(std::string_view path)>;
+std::string formatProjectSettings(const ProjectSettings& settings);
+/// Reads the formats 1 and 2, and leaves out invalid values. Returns std::nullopt for any other text.
+std::optional<ProjectSettings> parseProjectSettings(std::string_view text);
 
-/// Returns std::nullopt if the export has no settings that this release can read. `machines` are those of the design
-/// now.
-std::optional<ProjectSettings> readProjectSettings(
-    const ProjectFileReader& readFile, const std::vector<ExportedMachine>& machines);
+/// Completes `deployment`, which was read from the files of an export, with what they cannot say.
+void applyProjectSettings(const ProjectSettings& settings, deploy::Deployment& deployment);
 
 } // namespace halab::exports

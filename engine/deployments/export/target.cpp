@@ -11,7 +11,6 @@
 #include "export/documents/route_examples.h"
 #include "export/documents/shipped_tests.h"
 #include "export/plan.h"
-#include "export/project.h"
 #include "export/review/changes.h"
 #include "export/review/lost_alerts.h"
 #include "export/review/missing_values.h"
@@ -91,6 +90,19 @@ std::vector<std::string> findNewErrors(const deploy::Deployment& input, const de
     return out;
 }
 
+std::vector<std::string> listLoadErrors(
+    const deploy::DeploymentInput& readBack, const std::vector<lint::CheckFinding>& findings)
+{
+    std::vector<std::string> out;
+    std::ranges::transform(readBack.errors, std::back_inserter(out), &Error::toString);
+    for (const lint::CheckFinding& finding : findings)
+        if (finding.severity == lint::Severity::Error &&
+            (finding.rule == lint::fileRejected.id || finding.rule == lint::configKeyRejected.id))
+            appendUnique(
+                out, finding.location.file + ":" + std::to_string(finding.location.line) + ": " + finding.message);
+    return out;
+}
+
 Status verifyOptionsFitTarget(const ExportTarget& target, const ExportOptions& options)
 {
     const std::string subject = "the target " + std::string(target.name);
@@ -129,9 +141,7 @@ Status verifyNoSecrets(const ExportResult& exported, const ExportPlan& plan)
     for (const ExportedFile& file : exported.files)
         if (!file.isSecret())
             HALAB_TRY(secrets.verifyAbsent(file.generatedText.value_or(deploy::textOf(file.lines)), file.path));
-    for (const auto& [path, text] : exported.projectFiles)
-        HALAB_TRY(secrets.verifyAbsent(text, path));
-    return {};
+    return secrets.verifyAbsent(formatProjectSettings(exported.settings), projectSettingsName);
 }
 
 /// Returns true if the export has no alert but the heartbeat that a receiver with an integration could get.
@@ -228,17 +238,17 @@ std::vector<UnusedOption> findUnusedOptions(const deploy::Deployment& source, co
     ExportOptions options = *plan.options;
     const std::string withoutAlertmanager = I18n::tr("The export has no Alertmanager.");
     std::vector<UnusedOption> out;
-    if (!options.notificationUrl.empty() && !plan.usesNotificationUrl)
+    if (options.notificationUrl != options.earlier.notificationUrl && !plan.usesNotificationUrl)
         out.push_back({Option::NotificationUrl,
             plan.alertmanager.empty()
                 ? withoutAlertmanager
                 : I18n::tr("It replaces only the lab's webhook. Your own receivers stay as they are.")});
-    if (!options.heartbeatUrl.empty() && !plan.usesHeartbeatUrl)
+    if (options.heartbeatUrl != options.earlier.heartbeatUrl && !plan.usesHeartbeatUrl)
         out.push_back({Option::HeartbeatUrl,
             plan.alertmanager.empty()     ? withoutAlertmanager
                 : plan.prometheus.empty() ? I18n::tr("The export has no Prometheus that could send a heartbeat.")
                                           : I18n::tr("Your heartbeat has a route already, which stays as it is.")});
-    if (std::exchange(options.keepLabTimings, false))
+    if (std::exchange(options.keepLabTimings, false) && !options.earlier.keepLabTimings)
         if (const auto other = makeExportPlan(source, plan.platform, options, plan.redactor);
             other && plannedTexts(*other) == plannedTexts(plan))
             out.push_back(
@@ -302,19 +312,28 @@ Result<ExportResult> exportDeployment(
     target.write(*plan, out);
     reportPlacementChanges(target, *plan, out);
     completeRunbook(target, *plan, out.runbook);
-    out.projectFiles = makeProjectFiles(target, *plan);
+    out.settings = makeProjectSettings(target, *plan, findSampleTargets(source));
+    if (!plan->addedRules.empty())
+        out.addedRules = plan->addedRules.front().text;
     if (options.mergeEdits)
         HALAB_TRY(options.mergeEdits(out));
     adoptEditedRoutes(out, *plan);
     out.missingValues = findMissingValues(*plan, out.files);
-    out.suspectedSecrets = findSuspectedSecrets(*plan, out.files);
+    const auto existing = std::ranges::stable_partition(out.missingValues,
+        [&](const MissingValue& value) { return !options.existingSecretFiles.contains(value.name); });
+    out.existingSecrets.assign(existing.begin(), existing.end());
+    out.missingValues.erase(existing.begin(), existing.end());
+    findKeptSecrets(*plan, out);
     addUnreachableAddresses(*plan, out.missingValues, out.trialPlan);
     out.unusedOptions = findUnusedOptions(source, *plan);
-    if (!options.keepsSampleJobs)
+    if (!options.keepsSampleJobs && (options.earlier.keepsSampleJobs || !omittedSamples.addresses.empty()))
         reportOmittedSamples(omittedSamples, out);
     for (const GivenSecret& secret : plan->givenSecrets)
-        out.files.push_back({.path = secret.path, .lines = deploy::linesOf(secret.url)});
+        if (!isSecretFilePath(secret.url))
+            out.files.push_back({.path = secret.path, .lines = deploy::linesOf(secret.url)});
     addGeneratedFile(out, ".gitignore", "# Keeps passwords and keys out of git.\nsecrets/\n");
+    addGeneratedFile(
+        out, ".gitattributes", "# The scripts need LF line endings, also in a clone.\n* text=auto eol=lf\n");
     const deploy::DeploymentInput readBack = readExportBack(out);
     out.releaseCaveats = listReleaseCaveats(*plan, readBack.deployment);
     out.findings = lint::checkDeployment(readBack);
@@ -322,6 +341,7 @@ Result<ExportResult> exportDeployment(
     std::erase_if(
         out.findings, [](const lint::CheckFinding& finding) { return finding.rule == lint::leftoverLabReceiver.id; });
     std::ranges::move(findNewErrors(deployment, readBack, out.findings), std::back_inserter(out.newErrors));
+    out.loadErrors = listLoadErrors(readBack, out.findings);
     const auto exported = withoutOperator(readBack.deployment);
     HALAB_TRY(exported);
     reportChanges(source, *exported, *plan, out);
@@ -330,7 +350,7 @@ Result<ExportResult> exportDeployment(
     const AlertRouting routing = evaluateRouting(after, TargetDetail::EachTarget);
     out.alertVerdicts = judgeAlerts(before, after, routing, *plan,
         findSeriesSources(source, *exported, *plan, out.missingValues, omittedSamples),
-        out.trialPlan.unreachableReceivers);
+        findWaitingReceivers(*plan, out));
     out.alertVerdicts.losesChartAlerts = !plan->platform.isForChart() && hasChartAlerts(source);
     std::ranges::move(findRulesRefusedByPromtool(*plan, after), std::back_inserter(out.newErrors));
     out.notifiesNobody = notifiesNobody(*plan, *exported, after);

@@ -83,7 +83,8 @@ void clickButtonFor(const ExportPage& page, const char* part)
 void showBuiltPair(ExportPage& page, QSize size = {1366, 768})
 {
     page.resize(size);
-    page.showDeployment(QStringLiteral("Pair"), convert::readLabFiles(convert::buildCluster({.machines = 2}).files));
+    page.showDeployment(
+        QStringLiteral("Pair"), ExportInput{*convert::readLabFiles(convert::buildCluster({.machines = 2}).files)});
     page.show();
     page.focusFirst();
     waitForFiles(page);
@@ -162,7 +163,7 @@ private Q_SLOTS:
         QVERIFY(readFileBytes(target + QStringLiteral("/README.md")).startsWith("Written by HA Lab"));
 
         QVERIFY(QFile::remove(target + QStringLiteral("/compose.yaml")));
-        page->save(target); // asks for confirmation
+        page->save(target); // asks about the missing file
         auto* question = student.waitFor([] { return QApplication::activeModalWidget() != nullptr; })
             ? QApplication::activeModalWidget()
             : nullptr;

@@ -313,6 +313,40 @@ private Q_SLOTS:
         QCOMPARE(readFile(folder.filePath(".halab-backup/1/conf/alertmanager.yml")), foreign);
     }
 
+    void savesAnOpenedExportOnlyAfterShowingTheChanges()
+    {
+        const QTemporaryDir folder;
+        const std::string project = folder.path().toStdString();
+        const auto prepared =
+            prepareExport({convert::makeDesignDeployment(test::makeCompanyDesign(), "/lab")}, nullptr, {}, {});
+        QVERIFY(saveExport(prepared.value(), planExport(*prepared, project)));
+        const QString path = folder.filePath("conf/alertmanager.yml");
+        const QByteArray edited = readFile(path).replace("#alerts", "#mine");
+        writeFile(path, edited);
+        open(clusterFromFiles({folder.path()}).value());
+        QVERIFY(lab::readForm(state().design, {lab::PartKind::Receiver, "team"}).values().at("channel") == "#mine");
+        tools().editing().request(test::parseFormEdit("receiver team;channel=#drawn"));
+        QVERIFY(reachesStep(1));
+
+        const auto saveUntilPageShows = [&] {
+            m_student->click(m_student->find("saveCluster"));
+            return m_student->waitFor([&] { return m_student->find("exportBack") != nullptr; });
+        };
+        QVERIFY(saveUntilPageShows());
+        const auto* page = m_lab->window().findChild<ExportPage*>();
+        m_student->click(m_student->find("exportBack"));
+        QVERIFY(m_student->waitFor([&] { return page->isTrialFinished(); }));
+        QVERIFY(!QApplication::activeModalWidget() && readFile(path) == edited && tools().hasUnsavedWork());
+
+        QVERIFY(saveUntilPageShows() && m_student->waitFor([&] { return m_student->find("writeChanges") != nullptr; }));
+        QWidget* dialog = QApplication::activeModalWidget();
+        test::saveScreenshot(*dialog, "export-changes");
+        QVERIFY(dialog->findChild<QPlainTextEdit*>()->toPlainText().contains("#drawn") && readFile(path) == edited);
+        answer("writeChanges");
+        QVERIFY(m_student->waitFor([&] { return !tools().hasUnsavedWork() && view().isVisible(); }));
+        QCOMPARE(readFile(path), QByteArray(edited).replace("#mine", "#drawn"));
+    }
+
     void typedFileGoesToAllReplicasAndPictureStaysWhole()
     {
         open(clusterFromCounts({.machines = 2}));
@@ -410,4 +444,7 @@ private Q_SLOTS:
 };
 
 HALAB_TEST(SidePanelTest, "side_panel")
+#include "convert/design_deployment.h"
+#include "gui/operate/export/export_page.h"
 #include "side_panel_test.moc"
+#include "support/design_texts.h"

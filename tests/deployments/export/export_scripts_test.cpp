@@ -1,4 +1,4 @@
-// Runs the scripts of the exports for Docker with fake tools. tests/systems/try_export.sh runs them on real machines.
+// Runs the scripts of the exports with fake tools. tests/systems/try_export.sh runs them on real machines.
 
 #include "export/export_support.h"
 #include "oracle/processes.h"
@@ -53,6 +53,44 @@ private Q_SLOTS:
                              "echo 1; [ $1 != image ] && [ $1 != \"$FAILS\" ]\n";
         QTEST(runInExport("docker", {{"bin/docker", docker}},
                   QTest::currentDataTag() + QString(" >/dev/null || echo refused >>calls; cat calls")),
+            "expected");
+    }
+
+    static void testFailsIfCopiesDiffer_data()
+    {
+        QTest::addColumn<QString>("expected");
+        QTest::newRow("true") << "passed";
+        QTest::newRow("echo '# a note' | tee -a machine-?/etc/prometheus/rules.yml") << "passed";
+        QTest::newRow("echo '# a note' >>machine-2/etc/prometheus/rules.yml") << "failed";
+        QTest::newRow("sed -i s/30s/20s/ machine-1/etc/prometheus/prometheus.yml") << "failed";
+        QTest::newRow("echo 'templates: []' >>machine-1/etc/prometheus/alertmanager.yml") << "failed";
+        QTest::newRow("echo 'groups: []' >machine-2/etc/prometheus/own.yml") << "failed";
+    }
+    static void testFailsIfCopiesDiffer()
+    {
+        QTEST(runInExport("debian", {},
+                  QTest::currentDataTag() +
+                      QString(" >/dev/null; PROMTOOL=true AMTOOL=true ./test.sh >/dev/null 2>&1 && echo passed "
+                              "|| echo failed")),
+            "expected");
+    }
+
+    static void applyChecksWithFilesOfTheMachine_data()
+    {
+        QTest::addColumn<QString>("expected");
+        QTest::newRow("installed/ca.crt") << "installed/ca.crt";
+        QTest::newRow("new/prometheus/ca.crt") << "new/prometheus/ca.crt";
+        QTest::newRow("installed/ca.crt new/prometheus/ca.crt") << "new/prometheus/ca.crt";
+    }
+    static void applyChecksWithFilesOfTheMachine()
+    {
+        // apply.sh needs root, so only its function runs here, with the folder installed/ as /etc/prometheus/.
+        const FileTextsByPath files = {{"new/prometheus/prometheus.yml", "installed/ca.crt\n"}, {"installed/.keep", ""},
+            {"check.sh", "new=new work=.; . ./function.sh; with_new_paths new/prometheus/prometheus.yml cat\n"}};
+        QTEST(runInExport("debian", files,
+                  QString("touch ") + QTest::currentDataTag() +
+                      "; sed -n '/^with_new_paths()/,/^}/{s|/etc/prometheus/|installed/|;p}' apply.sh >function.sh"
+                      "; sh check.sh >/dev/null; cat output"),
             "expected");
     }
 };

@@ -4,6 +4,8 @@
 #include "cluster/picture/plan.h"
 #include "common/labs/cluster_folder.h"
 #include "common/open_cluster.h"
+#include "common/output/export_folder.h"
+#include "gui/kit/platform/capabilities.h"
 #include "host/world.h"
 #include "lab/loading/loader.h"
 #include "share/link_lab.h"
@@ -64,6 +66,8 @@ Result<ClusterStart> clusterFromFiles(const QStringList& paths)
     out.title = files->title();
     out.summary = serverCountsText(countNodesOfKind(*exercise, lab::NodeKind::Prometheus),
         countNodesOfKind(*exercise, lab::NodeKind::Alertmanager));
+    if (paths.size() == 1 && hasCapability(Capability::Folders) && holdsExport(paths.front().toStdString()))
+        out.project = {.folder = files->folder().toStdString(), .savedFiles = lab->files};
     out.files = std::make_shared<OwnFiles>(std::move(*files));
     out.lab = std::move(*lab);
     return out;

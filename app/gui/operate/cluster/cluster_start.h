@@ -17,6 +17,13 @@
 
 namespace halab::app {
 
+/// The export that a cluster is saved to, unless the cluster has a lab folder.
+struct ClusterProject {
+    std::string folder = {}; ///< Empty if there is none.
+    /// If the cluster was opened from the export: its lab files, without the changes that are not saved there yet.
+    std::map<std::string, std::string> savedFiles = {};
+};
+
 /// Everything needed to start a user's own cluster.
 struct ClusterStart {
     /// The number of nodes of each kind. Set only if the cluster was generated from these numbers.
@@ -35,6 +42,7 @@ struct ClusterStart {
     std::map<std::string, std::string> restoredFiles = {};
     bool isUnsaved = false; ///< True if the cluster starts with changes that were never saved.
     QStringList savedDigests = {}; ///< If `isUnsaved`: those of `savedFolder` before these changes.
+    ClusterProject project = {};
 };
 
 ClusterStart clusterFromCounts(const convert::ClusterCounts& counts);

@@ -76,10 +76,12 @@ Result<OwnFiles> OwnFiles::read(const QStringList& paths)
     const auto common = commonAncestorFolder(scope);
     const auto folder = common.toStdString();
     HALAB_TRY(recoverInterruptedWrite(folder));
-    auto files = deploy::collectFiles(disk, absolutePaths);
+    const bool isExport = paths.size() == 1 && holdsExport(absolutePaths.front());
+    auto files = isExport ? openExportFolder(folder).transform(&ExportFolder::readFiles)
+                          : deploy::collectFiles(disk, absolutePaths);
     HALAB_TRY(files);
-
-    deploy::addReferencedFiles(disk, folder, *files);
+    if (!isExport)
+        deploy::addReferencedFiles(disk, folder, *files);
 
     OwnFiles out;
     out.m_folder = common;
@@ -93,7 +95,7 @@ Result<OwnFiles> OwnFiles::read(const QStringList& paths)
     }
     out.m_encoded = readEncodedOriginals(folder, out.m_texts);
     for (const auto& name : files->unread)
-        out.m_unread.emplace(deploy::relativeToFolder(folder, name));
+        out.m_unread.emplace(isExport ? name : deploy::relativeToFolder(folder, name));
     for (const auto& name : files->individualFiles)
         out.m_alone.emplace(deploy::relativeToFolder(folder, name));
     HALAB_TRY(out.analyze());
@@ -220,9 +222,7 @@ QString labFolderOf(const QString& path)
     const QFileInfo info(path);
     const auto lab = QStringLiteral("lab.yaml");
     if (info.isDir())
-        return QFileInfo::exists(QDir(path).filePath(lab))
-            ? path
-            : QString::fromStdString(findDesignInExport(path.toStdString()).value_or(""));
+        return QFileInfo::exists(QDir(path).filePath(lab)) ? path : QString();
     return info.fileName() == lab && info.exists() ? info.absolutePath() : QString();
 }
 

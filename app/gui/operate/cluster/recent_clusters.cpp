@@ -2,7 +2,6 @@
 
 #include "base/i18n.h"
 #include "cluster/design/workshop.h"
-#include "common/output/export_folder.h"
 #include "gui/operate/cluster/cluster_start.h"
 #include "host/world.h"
 #include "lab/loading/loader.h"
@@ -125,10 +124,8 @@ void RecentClusters::rememberFolder(const QString& folder)
 {
     const auto saved = lab::loadExercise(makeMachineHost()->host().disk(), folder.toStdString());
     const bool isNamed = saved && saved->title != lab::workshopTitle;
-    const QString project = QString::fromStdString(findExportOfDesign(folder.toStdString())),
-                  path = project.isEmpty() ? folder : project;
-    add({.paths = {path},
-        .title = isNamed ? QString::fromStdString(saved->title) : QFileInfo(path).fileName(),
+    add({.paths = {folder},
+        .title = isNamed ? QString::fromStdString(saved->title) : QFileInfo(folder).fileName(),
         .summary = QCoreApplication::translate("RecentClusters", "a saved cluster"),
         .lastUsedAt = QDateTime::currentDateTime()});
 }

@@ -1,47 +1,20 @@
 #include "gui/operate/editor/patch_dialog.h"
 
 #include "base/text.h"
-#include "base/text_file.h"
 #include "common/plain_text.h"
 #include "gui/kit/theme/theme.h"
 #include "gui/kit/widgets/text/display_text.h"
 #include "gui/kit/widgets/widget_factories.h"
+#include "gui/operate/editor/diff_view.h"
 #include "gui/operate/pair/pair_summary_view.h"
 #include "gui/operate/pair/patch_buttons.h"
 
 #include <QPlainTextEdit>
 #include <QPushButton>
 #include <QScrollArea>
-#include <QTextBlock>
 #include <QVBoxLayout>
 
 namespace halab::app {
-
-namespace {
-
-QPlainTextEdit* makeDiffView(const std::string& diff, QWidget* parent)
-{
-    auto* view = new QPlainTextEdit(parent);
-    view->setObjectName(QStringLiteral("patchText"));
-    view->setAccessibleName(PatchDialog::tr("Changed lines"));
-    view->setReadOnly(true);
-    view->setTabChangesFocus(true);
-    view->setLineWrapMode(QPlainTextEdit::NoWrap);
-    view->setFont(Theme::mono());
-    view->setPlainText(sanitizeText(decodeTextFile(diff)));
-    const auto& theme = Theme::instance();
-    for (auto block = view->document()->begin(); block.isValid(); block = block.next()) {
-        const QString line = block.text();
-        if (line.startsWith(u"+++") || line.startsWith(u"---") || (!line.startsWith(u'+') && !line.startsWith(u'-')))
-            continue;
-        QTextBlockFormat format;
-        format.setBackground(theme.soft(line.startsWith(u'+') ? theme.colors().ok : theme.colors().alert));
-        QTextCursor(block).setBlockFormat(format);
-    }
-    return view;
-}
-
-} // namespace
 
 PatchDialog::PatchDialog(const FilePatch& patch, const pairing::DesignPatch& notes, QWidget* parent)
     : QDialog(parent)

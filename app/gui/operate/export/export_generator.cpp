@@ -1,6 +1,5 @@
 #include "gui/operate/export/export_generator.h"
 
-#include "convert/export_with_diagram.h"
 #include "gui/kit/platform/async.h"
 #include "gui/kit/platform/capabilities.h"
 
@@ -29,11 +28,10 @@ void ExportGenerator::startWaitingRequest()
         return;
     m_isRunning = true;
     auto work = [request = std::move(*m_waiting)] {
-        return convert::exportWithDiagram(
-            *request.deployment, *request.target, withEarlierExport(request.options, request.destination));
+        return prepareExport(*request.input, request.target, request.options, request.destination);
     };
     m_waiting.reset();
-    runAsync(this, std::move(work), [this](const Result<exports::ExportResult>& result) {
+    runAsync(this, std::move(work), [this](const Result<PreparedExport>& result) {
         m_isRunning = false;
         if (m_waiting)
             return startWaitingRequest(); // `result` is out of date

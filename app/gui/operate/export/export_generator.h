@@ -3,7 +3,7 @@
 // Generates the files for the export page in the background, so that typing does not wait for them.
 
 #include "base/result.h"
-#include "common/output/export_folder.h"
+#include "common/output/export_update.h"
 
 #include <QObject>
 #include <QTimer>
@@ -18,13 +18,13 @@ namespace halab::app {
 class ExportGenerator : public QObject {
 public:
     struct Request {
-        std::shared_ptr<const deploy::Deployment> deployment;
+        std::shared_ptr<const ExportInput> input;
         const exports::ExportTarget* target = nullptr;
         exports::ExportOptions options;
         ExportDestination destination = {};
     };
 
-    using Callback = std::function<void(const Result<exports::ExportResult>& result)>;
+    using Callback = std::function<void(const Result<PreparedExport>& result)>;
 
     ExportGenerator(Callback onFinished, QObject* parent);
 

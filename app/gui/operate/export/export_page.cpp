@@ -1,11 +1,10 @@
 #include "gui/operate/export/export_page.h"
 
-#include "base/i18n.h"
 #include "base/text.h"
 #include "common/output/audience.h"
-#include "common/output/export_folder.h"
+#include "common/output/conflict_report.h"
 #include "common/output/output_file.h"
-#include "convert/server_node.h"
+#include "deploy/secrets.h"
 #include "export/configuration/sample_jobs.h"
 #include "gui/kit/platform/capabilities.h"
 #include "gui/kit/platform/files.h"
@@ -13,6 +12,7 @@
 #include "gui/kit/widgets/text/display_text.h"
 #include "gui/kit/widgets/text/elided_label.h"
 #include "gui/operate/export/annotated_file_view.h"
+#include "gui/operate/export/export_changes_dialog.h"
 #include "gui/operate/export/export_generator.h"
 #include "gui/operate/export/export_overview.h"
 #include "gui/operate/export/export_settings_form.h"
@@ -21,6 +21,7 @@
 #include "gui/operate/export/pair_list.h"
 
 #include <QFileInfo>
+#include <QHideEvent>
 #include <QPushButton>
 #include <QSettings>
 #include <QToolButton>
@@ -65,31 +66,32 @@ QList<PairList::Row> exportFileRows(const exports::ExportResult& exported)
 
 } // namespace
 
-bool ExportPage::showDeployment(const QString& title, Result<deploy::Deployment> deployment,
-    std::map<std::string, std::string> designFiles, const std::string& project)
+bool ExportPage::showDeployment(const QString& title, Result<ExportInput> input)
 {
-    if (!deployment) {
-        showMessageBox(this, sanitizeText(deployment.error().toString()));
+    if (!input) {
+        showMessageBox(this, sanitizeText(input.error().toString()));
         return false;
     }
-    m_deployment = std::make_shared<const deploy::Deployment>(std::move(*deployment));
-    m_designFiles = std::move(designFiles);
-    m_project = project;
-    m_destination = {.folder = project, .holdsInput = !project.empty()};
+    m_input = std::make_shared<const ExportInput>(std::move(*input));
+    const std::string& project = m_input->project;
+    m_destination = {.folder = project};
     m_elsewhereButton->setVisible(!project.empty());
-    m_settingsForm->setMachines(exports::listExportedMachines(*m_deployment));
-    m_settingsForm->setSampleTargets(exports::findSampleTargets(*m_deployment).addresses);
+    m_settingsForm->setMachines(exports::listExportedMachines(m_input->deployment));
+    m_settingsForm->setSampleTargets(exports::findSampleTargets(m_input->deployment).addresses);
     std::set<std::string> machines;
-    for (const auto& server : m_deployment->servers)
+    for (const auto& server : m_input->deployment.servers)
         machines.insert(server.placement.machine);
     machines.erase(std::string());
     m_settingsForm->suggestTarget(
         machines.size() > 1 ? QStringLiteral("compose-two-machines") : QStringLiteral("compose"));
-    if (const auto settings = readExportSettings(project, *m_deployment))
-        m_settingsForm->setAnswers(*settings->target, settings->options);
+    if (auto folder = holdsExport(project) ? openExportFolder(project) : fail(ErrorKind::NotFound, {})) {
+        if (m_input->opened) // its files have the addresses
+            folder->settings.givenAddresses.clear();
+        m_settingsForm->setAnswers(folder->settings);
+    }
     m_subtitle->setText(tr("%1, with its current files and flags. Stopped nodes are exported too, silences are not.")
                             .arg(sanitizeLine(title)));
-    m_export = {};
+    m_prepared = {};
     m_pendingSave = {};
     showExport();
     m_overview->summary()->setMessage(
@@ -102,9 +104,7 @@ bool ExportPage::isUpToDate() const { return !m_generator->isBusy(); }
 
 void ExportPage::regenerate(bool isTyped)
 {
-    exports::ExportOptions options = m_settingsForm->answers();
-    options.designFiles = m_designFiles;
-    m_generator->request({m_deployment, &m_settingsForm->target(), std::move(options), m_destination}, isTyped);
+    m_generator->request({m_input, &m_settingsForm->target(), m_settingsForm->answers(), m_destination}, isTyped);
     m_trial->cancel();
     m_isTried = false;
     m_saveButton->setEnabled(m_settingsForm->isValid());
@@ -116,9 +116,9 @@ void ExportPage::regenerate(bool isTyped)
         showMessageBox(this, tr("The files were not saved, because you changed a setting meanwhile. Save them again."));
 }
 
-void ExportPage::onGenerated(const Result<exports::ExportResult>& generated)
+void ExportPage::onGenerated(const Result<PreparedExport>& generated)
 {
-    m_export = generated.value_or(exports::ExportResult());
+    m_prepared = generated.value_or(PreparedExport());
     m_saveButton->setEnabled(generated.has_value() && m_settingsForm->isValid());
     showExport();
     if (generated) {
@@ -146,7 +146,7 @@ void ExportPage::resumeSaving()
 
 void ExportPage::showExport()
 {
-    const QString project = sanitizeLabel(QFileInfo(QString::fromStdString(m_project)).fileName());
+    const QString project = sanitizeLabel(QFileInfo(QString::fromStdString(m_input->project)).fileName());
     const QString save = m_export.files.empty() ? tr("Save") : tr("Save %1 files…").arg(m_export.files.size());
     m_saveButton->setText(project.isEmpty() ? save : tr("Update %1").arg(project));
     m_overview->summary()->setExport(m_export, m_isTried);
@@ -184,8 +184,8 @@ void ExportPage::chooseFolder(bool prefersProject)
         return;
     }
     const auto choose = [this, prefersProject] {
-        if (prefersProject && !m_project.empty())
-            return save(QString::fromStdString(m_project));
+        if (prefersProject && !m_input->project.empty())
+            return save(QString::fromStdString(m_input->project));
         chooseNewFolder(this,
             {.title = tr("Choose an empty folder for %1 files").arg(m_export.files.size()),
                 .initialPath = QStringLiteral("halab-export"),
@@ -204,7 +204,7 @@ void ExportPage::save(const QString& folder)
     const auto path = folder.toStdString();
     const auto saveLater = [this, folder] { save(folder); };
     m_pendingSave = {};
-    if (const auto status = checkIsNoInput(path, m_inputPaths); !status && !isSameFolder(path, m_project))
+    if (const auto status = checkIsNoInput(path, m_inputPaths); !status && !isSameFolder(path, m_input->project))
         return showMessageBox(this, sanitizeText(status.error().toString()));
     if (!isUpToDate()) {
         m_pendingSave = saveLater;
@@ -216,11 +216,15 @@ void ExportPage::save(const QString& folder)
         return showMessageBox(this, sanitizeText(recovered.error().toString()));
     const ExportFolderState state = exportFolderState(path);
     const std::string earlier = state == ExportFolderState::HoldsExport ? path : std::string();
-    if (earlier != m_destination.folder) {
-        m_destination = {.folder = earlier, .holdsInput = isSameFolder(path, m_project)};
+    if (state == ExportFolderState::Occupied)
+        return showMessageBox(
+            this, tr("%1 already contains other files. Choose an empty folder.").arg(sanitizeLine(folder)));
+    if (earlier != m_destination.folder || earlier.empty() == (m_prepared.earlier != nullptr) ||
+        m_prepared.isOutdated()) {
+        m_destination = {.folder = earlier};
         regenerate(false); // with the releases and the edits of the export in that folder
         m_pendingSave = [this, folder, hadLosses = m_export.alertVerdicts.hasLosses()] {
-            if (!m_export.files.empty() && (hadLosses || !m_export.alertVerdicts.hasLosses()))
+            if (hadLosses || !m_export.alertVerdicts.hasLosses())
                 return save(folder);
             showMessageBox(this,
                 tr("With the releases and the edits of the export in %1, alerts are lost. Read the summary, or save "
@@ -229,33 +233,31 @@ void ExportPage::save(const QString& folder)
         };
         return;
     }
-    if (askAboutConflicts())
-        return;
-    if (!m_isTried && state != ExportFolderState::Occupied) {
+    const ExportFolder planned = planExport(m_prepared, path);
+    if (const std::string conflicts = describeConflicts(planned); !conflicts.empty())
+        return askAboutConflicts(conflicts);
+    if (const auto status = checkPlannedExport(m_prepared, planned); !status) {
+        forgetConflictChoice();
+        return showMessageBox(this, sanitizeText(status.error().toString()));
+    }
+    if (!m_isTried) {
         m_pendingSave = saveLater;
         return m_trial->start();
     }
-    switch (state) {
-    case ExportFolderState::Free:
-        return write(folder, false);
-    case ExportFolderState::HoldsExport:
-        if (m_destination.holdsInput || m_destination.onConflict != ConflictChoice::Undecided)
-            return write(folder, true);
-        return askConfirmation(this, tr("Replace the older export?"),
-            tr("%1 already contains an export. HA Lab replaces its own lines, and keeps your edits.")
-                .arg(sanitizeLine(folder)),
-            tr("Replace"), [this, folder] { write(folder, true); });
-    case ExportFolderState::Occupied:
-        return showMessageBox(
-            this, tr("%1 already contains other files. Choose an empty folder.").arg(sanitizeLine(folder)));
-    }
+    if (m_prepared.earlier && !planned.files.changes().empty())
+        return reviewAndWrite(folder, planned);
+    write(folder, planned);
 }
 
-bool ExportPage::askAboutConflicts()
+void ExportPage::hideEvent(QHideEvent* event)
 {
-    const std::string conflicts = m_destination.folder.empty() ? "" : findExportConflicts(m_export, m_destination);
-    if (conflicts.empty())
-        return false;
+    if (!event->spontaneous()) // The user has left the page, and has not just minimized the window.
+        m_pendingSave = {};
+    QWidget::hideEvent(event);
+}
+
+void ExportPage::askAboutConflicts(const std::string& conflicts)
+{
     const auto saveWith = [this](ConflictChoice choice) {
         return [this, choice] {
             m_destination.onConflict = choice;
@@ -265,25 +267,40 @@ bool ExportPage::askAboutConflicts()
     };
     askToChoose(this, tr("Your edits conflict with the new export"),
         sanitizeText(conflicts) + QStringLiteral("\n\n") +
-            tr("Nothing is written until you choose the lines that win. All other changes of both sides are merged."),
-        {{QStringLiteral("keepEdits"), tr("Keep my lines"), saveWith(ConflictChoice::Edits)},
-            {QStringLiteral("takeExport"), tr("Take the new lines"), saveWith(ConflictChoice::Generated)}},
+            tr("Choose the side that wins. You see all changes before anything is written."),
+        {{QStringLiteral("keepEdits"), tr("Keep my edits"), saveWith(ConflictChoice::Edits)},
+            {QStringLiteral("takeExport"), tr("Take the new export"), saveWith(ConflictChoice::Generated)}},
         tr("Cancel"));
-    return true;
 }
 
-void ExportPage::write(const QString& folder, bool mayReplace)
+void ExportPage::reviewAndWrite(const QString& folder, const ExportFolder& planned)
+{
+    auto* dialog = new ExportChangesDialog(planned, this);
+    connect(dialog, &QDialog::accepted, this, [this, folder, planned] {
+        if (isVisible())
+            write(folder, planned);
+    });
+    connect(dialog, &QDialog::rejected, this, &ExportPage::forgetConflictChoice);
+    dialog->open();
+}
+
+void ExportPage::forgetConflictChoice()
+{
+    if (std::exchange(m_destination.onConflict, ConflictChoice::Undecided) != ConflictChoice::Undecided)
+        regenerate(false);
+}
+
+void ExportPage::write(const QString& folder, const ExportFolder& planned)
 {
     const auto path = folder.toStdString();
-    if (!mayReplace) // A design does not know who could read the files from which it came.
+    if (!m_prepared.earlier) // A design does not know who could read the files from which it came.
         std::ignore = makePrivateFolder(path); // fails on file systems without modes
-    const auto saved = saveExport(m_export,
-        {.folder = path,
-            .onConflict = std::exchange(m_destination.onConflict, ConflictChoice::Undecided),
-            .holdsInput = m_destination.holdsInput},
-        mayReplace);
-    if (!saved)
-        return showMessageBox(this, sanitizeText(saved.error().toString()));
+    const auto result = saveExport(m_prepared, planned);
+    if (!result) {
+        forgetConflictChoice();
+        return showMessageBox(this, sanitizeText(result.error().toString()));
+    }
+    m_destination = {}; // The next save reads the folder again.
     deliverSavedFile(folder);
     m_statusLabel->setText(sanitizeText(exports::describeNextStep(m_export, "README.md")));
     if (!hasCapability(Capability::Folders))
@@ -294,18 +311,11 @@ void ExportPage::write(const QString& folder, bool mayReplace)
     m_openFolderButton->setText(tr("Saved. Open the folder"));
     m_openFolderButton->show();
     m_openFolderButton->setFocus();
-    const auto isStored = [&](const auto& file) {
-        return m_export.projectFiles[std::string(exports::projectDesignFolder) + file.first] == file.second;
-    };
-    if (const auto design = findDesignInExport(path);
-        design && !m_designFiles.empty() && std::ranges::all_of(m_designFiles, isStored))
-        Q_EMIT designStored(QString::fromStdString(*design));
-    auto lines = describePreservedEdits(saved->edits, path);
-    if (!saved->leftovers.empty())
-        lines.push_back(formatText(I18n::tr("Other files in this folder, which are not part of this export: %1"),
-            {convert::joinAbbreviated({saved->leftovers.begin(), saved->leftovers.end()})}));
-    if (!lines.empty())
-        showMessageBox(this, sanitizeText(joined(lines, "\n")));
+    Q_EMIT saved(folder,
+        !m_export.alertVerdicts.hasLosses() && m_export.omissionNotes.empty() &&
+            deploy::findSecrets(m_input->deployment).empty());
+    if (!result->edits.overruled.empty() || !result->edits.formerNames.empty())
+        showMessageBox(window(), sanitizeText(joined(describeSavedExport(*result, path), "\n")));
 }
 
 } // namespace halab::app

@@ -4,7 +4,7 @@
 // trial), says what to do with them, and saves them. The lab is paused meanwhile.
 
 #include "base/result.h"
-#include "common/output/export_folder.h"
+#include "common/output/export_update.h"
 #include "deploy/deployment.h"
 #include "export/target.h"
 
@@ -36,20 +36,19 @@ class ExportPage : public QWidget {
 public:
     explicit ExportPage(QWidget* parent = nullptr);
 
-    /// Shows the export of `deployment`. If `deployment` holds an error, shows a message box and returns false.
-    /// `designFiles` are as in ExportOptions. `project` is the export that holds this design, if there is one. It is
-    /// then updated with its last settings.
-    bool showDeployment(const QString& title, Result<deploy::Deployment> deployment,
-        std::map<std::string, std::string> designFiles = {}, const std::string& project = {});
+    /// Shows the export of `input`, with the last settings of its project if it has one. If `input` holds an error,
+    /// shows a message box and returns false.
+    bool showDeployment(const QString& title, Result<ExportInput> input);
     /// Sets the files and folders from which the deployment was read. save() refuses to replace them.
     void setInputPaths(const std::vector<std::string>& paths) { m_inputPaths = paths; }
     /// Shows the overview, and focuses the list of export targets if that is beside it.
     void focusFirst();
     /// Asks for a folder and saves the export into it. If alerts are lost, first asks whether the user accepts that.
-    /// If the design was opened from an export and `prefersProject` is true, saves to that export without asking.
+    /// If the input has a project and `prefersProject` is true, that is the folder.
     void chooseFolder(bool prefersProject = true);
     /// Writes the files for the current settings to `folder`, once they are generated and tried. A change of the
-    /// settings before then cancels it. Asks before replacing an older export. Refuses a folder with only other files.
+    /// settings or leaving the page cancels that. Shows the changes before it updates an export. Refuses a folder with
+    /// only other files.
     void save(const QString& folder);
     /// Returns true if the page shows the result of the current settings.
     bool isUpToDate() const;
@@ -63,11 +62,12 @@ public:
 Q_SIGNALS:
     void backRequested();
     void themeToggleRequested();
-    /// Emitted when the export has been saved with a design that has lost no secret. `labFolder` holds it.
-    void designStored(const QString& labFolder);
+    /// `isComplete` is true if the files have all of the input: no alert, setting or secret was left out.
+    void saved(const QString& folder, bool isComplete);
 
 protected:
     void resizeEvent(QResizeEvent* event) override;
+    void hideEvent(QHideEvent* event) override;
 
 private:
     QFrame* makeTopBar();
@@ -76,13 +76,16 @@ private:
     QFrame* makeStatusBar();
     /// Starts to generate the files in memory from the current settings.
     void regenerate(bool isTyped);
-    void onGenerated(const Result<exports::ExportResult>& generated);
+    void onGenerated(const Result<PreparedExport>& generated);
     void onTrialFinished(const exports::ExportResult& result);
     /// Continues a save that has waited for the files or for their trial.
     void resumeSaving();
-    /// Asks which side wins if the user's edits conflict with the export, and then saves. Returns true if it has asked.
-    bool askAboutConflicts();
-    void write(const QString& folder, bool mayReplace);
+    /// Asks which side wins where the user's edits conflict with the export, and then saves.
+    void askAboutConflicts(const std::string& conflicts);
+    void reviewAndWrite(const QString& folder, const ExportFolder& planned);
+    /// Generates the files again if they have a side's choice that the user must be asked for again.
+    void forgetConflictChoice();
+    void write(const QString& folder, const ExportFolder& planned);
     void showExport();
     void showFile();
     void scrollToSelectedFile();
@@ -91,11 +94,10 @@ private:
     void updateLayout();
     void applyTheme();
 
-    std::shared_ptr<const deploy::Deployment> m_deployment;
-    exports::ExportResult m_export; ///< Of earlier settings, unless isUpToDate().
+    std::shared_ptr<const ExportInput> m_input;
+    PreparedExport m_prepared; ///< Of earlier settings, unless isUpToDate().
+    exports::ExportResult& m_export = m_prepared.exported;
     bool m_isTried = false; ///< True if m_export is up to date, and has the result of its trial.
-    std::map<std::string, std::string> m_designFiles;
-    std::string m_project;
     ExportDestination m_destination; ///< The earlier export with which the files are merged. Its folder may be empty.
     std::vector<std::string> m_inputPaths;
     std::function<void()> m_pendingSave; ///< See resumeSaving().

@@ -218,19 +218,20 @@ void ExportSettingsForm::suggestTarget(const QString& name)
     showFieldsOfTarget();
 }
 
-void ExportSettingsForm::setAnswers(const exports::ExportTarget& target, const exports::ExportOptions& options)
+void ExportSettingsForm::setAnswers(const exports::ProjectSettings& settings)
 {
     const QSignalBlocker blocker(this);
-    m_targets->setCurrent(QString::fromUtf8(target.name));
-    m_timings->setCurrent(options.keepLabTimings ? QStringLiteral("lab") : m_timings->tabs().front().id);
-    m_noSamplesBox->setChecked(!options.keepsSampleJobs);
-    for (const auto& [field, text] : {std::pair{m_nameField, options.name}, {m_namespaceField, options.nameSpace},
-             {m_notificationUrlField, options.notificationUrl}, {m_heartbeatUrlField, options.heartbeatUrl}})
-        field->setText(sanitizeLine(text));
-    for (std::size_t i = 0; i < options.machineAddresses.size(); ++i) {
-        const std::string& address = options.machineAddresses[i];
+    m_targets->setCurrent(QString::fromStdString(settings.target));
+    m_timings->setCurrent(settings.keepLabTimings ? QStringLiteral("lab") : m_timings->tabs().front().id);
+    m_noSamplesBox->setChecked(!settings.keepsSampleJobs);
+    for (const auto& [field, text] : {std::pair{m_nameField, settings.name}, {m_namespaceField, settings.nameSpace},
+             {m_notificationUrlField, settings.notificationUrl}, {m_heartbeatUrlField, settings.heartbeatUrl}})
+        field->setText(
+            exports::isSecretFilePath(text) ? QString() : sanitizeLine(text)); // An empty one stays as it is.
+    for (std::size_t i = 0; i < m_machines.size(); ++i) {
+        const auto address = settings.givenAddresses.find(m_machines[i].name);
         m_machineFields[qsizetype(i)]->setText(
-            address == m_machines.at(i).defaultAddress ? QString() : sanitizeLine(address));
+            address == settings.givenAddresses.end() ? QString() : sanitizeLine(address->second));
     }
     showFieldsOfTarget();
 }

@@ -38,7 +38,7 @@ public:
     /// Selects the target `name`, unless the user has already chosen one.
     void suggestTarget(const QString& name);
     /// Fills in the settings of an earlier export. Call it after setMachines().
-    void setAnswers(const exports::ExportTarget& target, const exports::ExportOptions& options);
+    void setAnswers(const exports::ProjectSettings& settings);
     /// Returns the entered settings. Invalid fields are highlighted and treated as empty. An empty machine address
     /// falls back to the field's example address.
     exports::ExportOptions answers() const;

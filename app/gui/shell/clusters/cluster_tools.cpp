@@ -2,7 +2,6 @@
 
 #include "cluster/design/workshop.h"
 #include "common/labs/cluster_folder.h"
-#include "common/output/export_folder.h"
 #include "gui/inspector/configuration/configuration_page.h"
 #include "gui/inspector/panel/inspector_panel.h"
 #include "gui/kit/widgets/tab_strip.h"
@@ -97,9 +96,6 @@ void ClusterTools::connectBars()
     connect(m_editing, &ClusterEditing::stateChanged, this, [this] {
         m_commandBar->setHistory(m_editing->undoText(), m_editing->redoText());
         m_panel->setRunsFaster(m_editing->state().runsFaster);
-        if (m_editing->state().undoCount == 0 && !findExportOfDesign(savedFolder().toStdString()).empty())
-            Q_EMIT statusMessage(
-                tr("This is the design of an export. Your edits in the export's files are kept, but not shown here."));
     });
     connect(m_following->bar(), &WayBar::verdictRequested, m_sidePanel, &SidePanel::showOverview);
     connect(m_following, &AlertFollowing::partRequested, m_sidePanel, &SidePanel::showPart);
@@ -146,6 +142,7 @@ void ClusterTools::begin(const ClusterStart& cluster)
     setCluster(true);
     m_panel->setCluster(cluster);
     m_savedFolder = cluster.savedFolder;
+    m_project = cluster.project;
     // A restored draft is older than what the folder now has.
     m_savedDigests = cluster.isUnsaved ? cluster.savedDigests : digestClusterFolder(m_savedFolder.toStdString());
     m_isChanged = m_isUnsaved = cluster.isUnsaved;

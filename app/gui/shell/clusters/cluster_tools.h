@@ -5,6 +5,7 @@
 // also tracks unsaved work, for exercises as well as clusters.
 
 #include "exercise/snapshot.h"
+#include "gui/operate/cluster/cluster_start.h"
 
 #include <QObject>
 #include <QStringList>
@@ -20,7 +21,6 @@ class FirePanel;
 class LabController;
 class RunPanes;
 class SidePanel;
-struct ClusterStart;
 
 /// Connects the cluster-editing panels to the running lab, and tracks whether the lab has unsaved work.
 class ClusterTools : public QObject {
@@ -55,6 +55,8 @@ public:
     /// Returns the folder that Save writes to, or an empty string if the cluster has none yet.
     const QString& savedFolder() const { return m_savedFolder; }
 
+    const ClusterProject& project() const { return m_project; }
+    void setProject(const ClusterProject& project) { m_project = project; }
     /// Returns the digests of that folder's files, as they were when the cluster was opened or last saved.
     const QStringList& savedDigests() const { return m_savedDigests; }
     ClusterEditing& editing() const { return *m_editing; }
@@ -93,6 +95,7 @@ private:
     AlertFollowing* m_following;
     QString m_savedFolder;
     QStringList m_savedDigests;
+    ClusterProject m_project;
     std::string m_title; ///< The title in the latest snapshot.
     bool m_isCluster = false, m_isChanged = false, m_isUnsaved = false;
     /// The index of the exercise's current step, or -1. Only changes made in this step count as unsaved work, because

@@ -1,6 +1,7 @@
 #include "gui/shell/clusters/design_drafts.h"
 
 #include "common/drafts/cluster_record.h"
+#include "common/output/export_folder.h"
 #include "gui/kit/widgets/message.h"
 #include "gui/kit/widgets/text/display_text.h"
 #include "gui/session/lab_controller.h"
@@ -161,6 +162,9 @@ bool DesignDrafts::restore(const QCborMap& record, const std::function<void(cons
     if (const auto folder = record.value(cluster_record::savedFolderField).toString();
         QFileInfo::exists(folder + QStringLiteral("/lab.yaml")))
         start->savedFolder = folder;
+    if (const auto project = record.value(cluster_record::projectField).toString().toStdString(); holdsExport(project))
+        start->project = {
+            .folder = project, .savedFiles = cluster_record::filesOf(record, cluster_record::projectFilesField)};
     start->savedDigests = record.value(cluster_record::savedDigestsField).toVariant().toStringList();
     const auto previousPhase = std::exchange(m_restorePhase, RestorePhase::Opening);
     open(*start);
@@ -219,8 +223,12 @@ void DesignDrafts::writeDraft()
     m_record = *captured;
     m_record.insert(cluster_record::savedFolderField, folder.isEmpty() ? folder : QFileInfo(folder).absoluteFilePath());
     m_record.insert(cluster_record::savedDigestsField, QCborArray::fromStringList(tools.savedDigests()));
+    const auto project = QString::fromStdString(tools.project().folder);
+    m_record.insert(cluster_record::projectField, project);
+    m_record.insert(cluster_record::projectFilesField, cluster_record::toCbor(tools.project().savedFiles));
+    const auto name = QFileInfo(folder.isEmpty() ? project : folder).fileName();
     m_record.insert(cluster_record::nameField,
-        folder.isEmpty() ? QString::fromStdString(m_controller.snapshot()->guide.title) : QFileInfo(folder).fileName());
+        name.isEmpty() ? QString::fromStdString(m_controller.snapshot()->guide.title) : name);
     if (!m_draft)
         m_draft = std::make_unique<DraftFile>(DraftFile::Kind::Cluster);
     m_failures.check(m_draft->write(m_record));

@@ -14,6 +14,7 @@
 #include "gui/learn/guide/finish_card.h"
 #include "gui/learn/guide/guide_panel.h"
 #include "gui/operate/cluster/cluster_panel.h"
+#include "gui/operate/cluster/recent_clusters.h"
 #include "gui/operate/export/export_page.h"
 #include "gui/session/lab_controller.h"
 #include "gui/shell/clusters/cluster_editing.h"
@@ -23,6 +24,9 @@
 #include "gui/shell/window_pages.h"
 #include "host/world.h"
 #include "lab/design_state.h"
+#include "lab/loading/loader.h"
+
+#include <QFileInfo>
 
 #include <utility>
 
@@ -53,8 +57,15 @@ Result<deploy::Deployment> withImportedSettings(
 
 } // namespace
 
+void LabExport::saveProject(const std::function<void()>& then)
+{
+    m_afterSave = then;
+    showDesign();
+}
+
 void LabExport::show()
 {
+    m_afterSave.reset();
     if (m_pages.isInLab() && !m_controller.refuseDuringIncident())
         m_pages.lab()->cluster()->sidePanel()->resolveForms([this] { confirmDeliveries(); });
 }
@@ -73,13 +84,51 @@ void LabExport::confirmDeliveries()
         [this] { showDesign(); });
 }
 
-void LabExport::adoptProject(const QString& labFolder)
+void LabExport::onSaved(const QString& folder, bool isComplete)
 {
     ClusterTools& tools = *m_pages.lab()->cluster();
-    if (tools.savedFolder().isEmpty())
-        tools.markSaved(labFolder);
-    if (isSameFolder(tools.savedFolder().toStdString(), labFolder.toStdString()))
-        Q_EMIT saveRequested();
+    ClusterProject project = tools.project();
+    const bool isAdopted = project.folder.empty() && tools.isCluster() && tools.savedFolder().isEmpty() &&
+        tools.editing().state().design.origin == lab::DesignOrigin::Drawing;
+    if (isAdopted)
+        project.folder = QFileInfo(folder).absoluteFilePath().toStdString();
+    if (!tools.isCluster() || !isSameFolder(project.folder, folder.toStdString()))
+        return;
+    if (!project.savedFiles.empty())
+        project.savedFiles = m_shownFiles;
+    if (isComplete || !isAdopted)
+        tools.setProject(project);
+    if (tools.savedFolder().isEmpty() && (isComplete || !isAdopted)) {
+        // Start over returns to the files of the running lab. If they cannot be written, the export still has the work.
+        (void)convert::writeCluster(
+            makeMachineHost()->host().disk(), m_controller.options().labFolder, {.files = m_shownFiles, .notes = {}});
+        tools.markSaved({});
+        RecentClusters::rememberFolder(QString::fromStdString(project.folder));
+    }
+    const auto then = std::exchange(m_afterSave, std::nullopt);
+    if (!then)
+        return;
+    Q_EMIT m_page->backRequested();
+    Q_EMIT tools.hintGiven(tr("The export is saved."));
+    if (*then)
+        (*then)();
+}
+
+Result<ExportInput> LabExport::makeInput(const lab::ClusterDesign& design) const
+{
+    const ClusterTools& tools = *m_pages.lab()->cluster();
+    const std::string& labFolder = m_controller.options().labFolder;
+    const ClusterProject project = tools.isCluster() ? tools.project() : ClusterProject();
+    const deploy::Deployment cluster = convert::makeDesignDeployment(design, labFolder);
+    if (!project.savedFiles.empty())
+        return makeProjectInput(project.folder, project.savedFiles, cluster);
+    auto deployment = withImportedSettings(cluster, tools, makeMachineHost()->host().disk(), labFolder);
+    HALAB_TRY(deployment);
+    const auto files = tools.panel()->start().files;
+    const QString ownFolder = tools.savedFolder().isEmpty() && files ? files->folder() : tools.savedFolder();
+    return ExportInput{.deployment = std::move(*deployment),
+        .name = nameOfExportInput(tools.isCluster() ? ownFolder.toStdString() : labFolder),
+        .project = project.folder};
 }
 
 void LabExport::showDesign()
@@ -95,19 +144,19 @@ void LabExport::showDesign()
         [this, title, options](const lab::DesignState& state) {
             if (!m_page) {
                 m_page = m_pages.addOverlay<ExportPage>();
-                connect(m_page, &ExportPage::designStored, this, &LabExport::adoptProject);
+                connect(m_page, &ExportPage::saved, this, &LabExport::onSaved);
             }
-            const auto machine = makeMachineHost();
-            auto lab = withImportedSettings(convert::makeDesignDeployment(state.design, options.labFolder),
-                *m_pages.lab()->cluster(), machine->host().disk(), options.labFolder);
-            const auto& tools = *m_pages.lab()->cluster();
-            if (!m_page->showDeployment(title, std::move(lab), makeDesignFiles(state.design, options.labFolder),
-                    tools.isCluster() ? findExportOfDesign(tools.savedFolder().toStdString()) : std::string()))
+            if (!m_page->showDeployment(title, makeInput(state.design)))
                 return;
+            const auto loaded = lab::loadExercise(makeMachineHost()->host().disk(), options.labFolder);
+            m_shownFiles = lab::generateDesignFiles(state.design, lab::TimingPreset(loaded.value_or(lab::Exercise())));
+            const auto& tools = *m_pages.lab()->cluster();
             const auto ownFiles = tools.isCluster() ? tools.panel()->start().files : nullptr;
             m_page->setInputPaths(ownFiles ? ownFiles->openedPaths() : std::vector{options.labFolder});
             m_pages.showOverlay(m_page);
             m_page->focusFirst();
+            if (m_afterSave)
+                m_page->chooseFolder();
         },
         unappliedEdits);
 }

@@ -430,6 +430,9 @@ void LabOpener::saveAndThen(const std::function<void()>& then, bool asksForFolde
 /// no node has loaded them.
 void LabOpener::writeCluster(const std::function<void()>& then, bool asksForFolder)
 {
+    if (const ClusterTools& tools = *m_pages.lab()->cluster();
+        !asksForFolder && tools.savedFolder().isEmpty() && !tools.project().folder.empty())
+        return Q_EMIT projectSaveRequested(then);
     m_controller.fetchLabFiles(this, [=, this](const cluster_record::Files& running) {
         const auto machine = makeMachineHost();
         const auto& options = m_controller.options();

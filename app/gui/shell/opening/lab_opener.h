@@ -99,6 +99,8 @@ public:
     void leaveLab(const std::function<void()>& then);
 
 Q_SIGNALS:
+    /// Emitted instead of saving a cluster that belongs to an export. `then` may be empty, and follows the save.
+    void projectSaveRequested(const std::function<void()>& then);
     /// Emitted for OpenOptions::isDemo after the previous lab has closed, and before the one in `folder` starts.
     void demoOpening(const QString& folder);
     /// Asks to add the lab in `folder` to the student's own labs and open it from there.

@@ -179,7 +179,9 @@ Status ClassHost::save(const QString& path)
 {
     const bool isCsv = path.endsWith(QStringLiteral(".csv"), Qt::CaseInsensitive);
     const auto table = isCsv ? classroom::formatResultsCsv(roster()) : classWorkbook(roster(), m_lessons);
-    HALAB_TRY(writeOutputFile(path.toStdString(), isCsv ? OutputKind::ResultsCsv : OutputKind::Workbook, table));
+    HALAB_TRY(writeOutputFile(
+        path.toStdString(), isCsv ? OutputKind::ResultsCsv : OutputKind::Workbook, table, m_savedTable));
+    m_savedTable = table;
     m_savedChanges = roster().revision();
     return {};
 }

@@ -109,6 +109,7 @@ private:
     /// - m_savedChanges: at the last export of the results.
     /// - m_draftedChanges: at the last write of the draft.
     std::uint64_t m_notifiedChanges = 0, m_notifiedViewUpdates = 0, m_savedChanges = 0, m_draftedChanges = 0;
+    std::string m_savedTable; ///< The content of the file that the results were last saved to.
     int m_idlePolls = 0; ///< The number of consecutive polls that found the class roster unchanged.
     bool m_hasLabChanged = false;
 };

@@ -1,6 +1,5 @@
 #include "base/edit/line_diff.h"
 
-#include "base/edit/line_merge.h"
 #include "base/text.h"
 #include "base/text_file.h"
 
@@ -66,8 +65,24 @@ std::optional<std::string> mergeLineChanges(
 {
     if (target == before)
         return after;
-    LineMerge merge = mergeLines(before, target, after, MergeSide::Ours);
-    return merge.conflicts.empty() ? std::optional(std::move(merge.text)) : std::nullopt;
+    const auto old = splitAt(before, '\n'), updated = splitAt(after, '\n');
+    auto lines = splitAt(target, '\n');
+    const auto differences = findHunks(lines, old);
+    auto changes = findHunks(updated, old);
+    std::ranges::reverse(changes); // so that the line numbers of the remaining ones stay valid
+    for (const DiffHunk& change : changes) {
+        int shift = 0;
+        for (const DiffHunk& difference : differences) {
+            if (difference.originalTo <= change.originalFrom)
+                shift = difference.to - difference.originalTo;
+            else if (difference.originalFrom < change.originalTo)
+                return std::nullopt;
+        }
+        const auto gap =
+            lines.erase(lines.begin() + change.originalFrom + shift, lines.begin() + change.originalTo + shift);
+        lines.insert(gap, updated.begin() + change.from, updated.begin() + change.to);
+    }
+    return joined(lines, "\n");
 }
 
 std::optional<std::string> encodeLikeOriginal(const std::string& text, const std::string& original)

@@ -90,13 +90,14 @@ MachineMapping::MachineMapping(const deploy::Deployment& deployment, std::set<st
             continue;
         const auto [name, isNew] = m_machineNames.try_emplace(machineKey(server));
         if (isNew) {
-            const bool isDesigned = isExport && placement.source == PlacedBy::Files &&
+            const bool isDesigned = isExport &&
+                (placement.source == PlacedBy::Files || placement.source == PlacedBy::Design) &&
                 lab::validateNewMachineName(m_site, {}, placement.machine) && used.insert(placement.machine).second;
             name->second = isDesigned ? *takenNames.insert(placement.machine).first
                                       : nameFor(shortMachineName(placement, keys.size() == 1));
             const auto addresses = isDesigned ? lint::machineAddressesOf(server) : std::set<std::string>();
             m_site.machines.push_back(
-                {.name = name->second, .address = addresses.size() == 1 ? *addresses.begin() : ""});
+                {.name = name->second, .address = addresses.size() == 1 ? *addresses.begin() : placement.address});
         }
         std::string& machineZone = std::ranges::find(m_site.machines, name->second, &lab::MachineSpec::name)->zone;
         if (placement.zone.empty() || !machineZone.empty() || zones.size() >= lab::Site::zonesMax)

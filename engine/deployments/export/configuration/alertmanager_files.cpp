@@ -209,13 +209,14 @@ Result<ConfigFiles> buildAlertmanagerFiles(ExportPlan& plan, const deploy::Deplo
     HALAB_TRY(dropStartTlsInsideTls(*file, plan.alertmanager.release));
     const HeartbeatRouting heartbeats =
         findHeartbeatRouting(file->root(), firstPrometheusSetup(plan), plan.heartbeatAlert);
-    if (!plan.options->keepLabTimings) {
+    if (!plan.options->keepLabTimings && plan.options->correctsConfigurations) {
         HALAB_TRY(applyProductionTimings(*file, plan, heartbeats));
         const auto timeout = parseGoDuration(plan.alertmanager.flagValue("cluster.peer-timeout", {}));
         HALAB_TRY(raiseGroupIntervals(
             *file, plan, heartbeats, {"route"}, timeout.value_or(alertmanager::defaultPeerTimeout)));
     }
-    HALAB_TRY(routeFailedNotifications(*file, plan, server, heartbeats));
+    if (plan.options->correctsConfigurations)
+        HALAB_TRY(routeFailedNotifications(*file, plan, server, heartbeats));
     HALAB_TRY(connectWebhooks(*file, plan, heartbeats, ownFolder));
     if (plan.platform.isForChart())
         HALAB_TRY(addMissingMembers(*file, yaml::parseResolvedYaml(keysThatTheChartSets), reasons::chartDefault));

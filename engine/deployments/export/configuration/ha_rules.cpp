@@ -2,6 +2,7 @@
 
 #include "base/durations.h"
 #include "base/text.h"
+#include "base/yaml_access.h"
 #include "export/configuration/pair_needs.h"
 #include "export/configuration/rule_tests.h"
 #include "export/configuration/second_receiver.h"
@@ -340,6 +341,13 @@ AddedRules renderHaRules(const ExportPlan& plan, const HaRuleOptions& options)
     const Duration duration = std::max<Duration>(ruleTestDuration, options.forDuration + std::chrono::minutes{2});
     return {
         .path = {}, .text = out, .tests = renderRuleTests(listRuleScenarios(plan, options, out, takenNames), duration)};
+}
+
+bool isChartDownGroup(const yaml::Node& group)
+{
+    const auto& rules = yaml::itemsOf(&group, "rules");
+    return rules.size() == 1 && yaml::memberText(rules.data(), "alert") == "PrometheusDown" &&
+        yaml::memberText(rules.data(), "expr").contains("endpoint=\"http-web\"");
 }
 
 AddedRules renderChartDownRule(const ExportPlan& plan)

@@ -2,6 +2,7 @@
 
 #include "lint/heartbeats.h"
 #include "promql/engine.h"
+#include "settings/route_index.h"
 
 #include <algorithm>
 #include <map>
@@ -26,11 +27,12 @@ struct RouteUsage {
 RouteUsage routeAllAlerts(
     const deploy::AlertmanagerSetup& setup, const deploy::PrometheusSetup& sender, const std::string& heartbeatAlert)
 {
+    const deploy::RouteIndex index(setup.route);
     const auto send = [&](const std::string& name, AlertLabelMap labels, RouteSet& routes) {
         labels["alertname"] = name;
         for (const auto& [label, value] : sender.externalLabels)
             labels.try_emplace(label, value.value);
-        for (const deploy::DeployedRoute* route : setup.matchingRoutes(labels))
+        for (const deploy::DeployedRoute* route : index.match(model::Labels::from({labels.begin(), labels.end()})))
             routes.insert(route);
     };
     const std::string unknownName = "_";

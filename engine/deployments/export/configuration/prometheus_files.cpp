@@ -2,6 +2,7 @@
 
 #include "base/append_unique.h"
 #include "base/durations.h"
+#include "base/edit/yaml_merge.h"
 #include "deploy/yaml_editor.h"
 #include "export/configuration/heartbeat_routes.h"
 #include "export/configuration/pair_needs.h"
@@ -77,6 +78,18 @@ struct PrometheusDraft {
     HaRuleOptions ruleOptions;
 };
 
+/// Makes the replicas send equal alerts to every Alertmanager.
+Status connectReplicas(PrometheusConfigEditor& editor, bool isShared)
+{
+    const ExportPlan& plan = editor.plan;
+    if (plan.prometheus.size() > 1)
+        HALAB_TRY(editor.ensureReplicaLabel(isShared));
+    // the operator drops the pod name label even for a single server
+    if (plan.prometheus.size() > 1 || editor.server.isOperatorManaged)
+        HALAB_TRY(dropLabelsFromAlerts(editor.file, editor.replicaLabelNames));
+    return plan.alertmanager.empty() ? Status() : editor.addMissingAlertmanagers();
+}
+
 Result<PrometheusDraft> draftPrometheusFiles(const deploy::Deployment& deployment, ExportPlan& plan,
     const deploy::DeployedServer& server, const DistinguishingLabels& labels, bool hasUniqueSiteLabels,
     const std::string& ownFolder)
@@ -90,11 +103,14 @@ Result<PrometheusDraft> draftPrometheusFiles(const deploy::Deployment& deploymen
     const Duration minForDuration = 2 * scrapeInterval.value_or(std::chrono::minutes{1});
     ConfigFiles out;
     std::string haRulesFile = "ha.yml";
+    std::set<std::string> regeneratedFiles; // their rules all go into `haRulesFile`
     for (const deploy::ServerFile* file : filesReferencedBy(server, *main)) {
         const std::string path = exportedRelativePath(plan.platform, *main, file->path);
         const bool isGenerated = file->document.text.starts_with(deploy::generatedRulesHeader);
-        if (isGenerated)
-            continue; // regenerated below
+        if (isGenerated) {
+            regeneratedFiles.insert(path);
+            continue;
+        }
         haRulesFile = path == haRulesFile ? "high-availability.yml" : haRulesFile;
         const bool isRules = path.ends_with(".yml") || path.ends_with(".yaml") || path.ends_with(".rules");
         auto lines = isRules ? adaptReferencedYamlFile(*file, minForDuration, plan, ownFolder)
@@ -116,8 +132,15 @@ Result<PrometheusDraft> draftPrometheusFiles(const deploy::Deployment& deploymen
     HALAB_TRY(editor.removeEmptySections());
     HALAB_TRY(editor.rewriteAddresses());
     HALAB_TRY(editor.migrateObsoleteSettings());
-    HALAB_TRY(editor.addFallbackProtocols());
+    const bool corrects = plan.options->correctsConfigurations;
+    if (corrects || plan.options->releases.prometheus)
+        HALAB_TRY(editor.addFallbackProtocols());
     HALAB_TRY(editor.rewriteFilePaths());
+    regeneratedFiles.erase(haRulesFile);
+    for (std::size_t i = yaml::itemsOf(editor.file.at({"rule_files"})).size(); i-- > 0;)
+        if (const auto item = deploy::YamlPath{"rule_files"} / i;
+            regeneratedFiles.contains(editor.file.at(item)->scalar))
+            HALAB_TRY(editor.file.removeItem(item, reasons::haRules));
     for (const std::string& pattern : editor.missingFiles)
         addMissingValue(plan.missingValues,
             {.kind = MissingValue::Kind::File,
@@ -125,21 +148,18 @@ Result<PrometheusDraft> draftPrometheusFiles(const deploy::Deployment& deploymen
                 .text = exportedRelativePath(plan.platform, *main, pattern),
                 .instruction = markdownCode(pattern) +
                     " is not among your files, but prometheus.yml takes rules or targets from it. Add it."});
-    HALAB_TRY(editor.addEvaluationInterval());
+    if (corrects)
+        HALAB_TRY(editor.addEvaluationInterval());
     HALAB_TRY(editor.resolveLabelVariables());
-    if (plan.prometheus.size() > 1)
-        HALAB_TRY(editor.ensureReplicaLabel(ownFolder.empty()));
-    // the operator drops the pod name label even for a single server
-    if (plan.prometheus.size() > 1 || server.isOperatorManaged)
-        HALAB_TRY(dropLabelsFromAlerts(editor.file, editor.replicaLabelNames));
-    if (!plan.alertmanager.empty())
-        HALAB_TRY(editor.addMissingAlertmanagers());
+    if (corrects)
+        HALAB_TRY(connectReplicas(editor, ownFolder.empty()));
     HaRuleOptions ruleOptions{.alertmanagerCount = countConfiguredAlertmanagers(editor.file, plan),
         .forDuration = std::max<Duration>(minForDuration, std::chrono::minutes{2})};
-    if (ruleOptions.alertmanagerCount > 0)
+    if (corrects && ruleOptions.alertmanagerCount > 0)
         HALAB_TRY(editor.addRuleFile(haRulesFile));
     HALAB_TRY(keepLabelsOfServerMonitors(editor));
-    HALAB_TRY(editor.addSelfMonitoringTargets());
+    if (corrects)
+        HALAB_TRY(editor.addSelfMonitoringTargets());
     HALAB_TRY(editor.keepInstanceLabels());
     ruleOptions.prometheus = findServerSeries(plan, plan.prometheus, editor.file.root());
     ruleOptions.alertmanager = findServerSeries(plan, plan.alertmanager, editor.file.root());
@@ -163,6 +183,28 @@ bool unifySelectors(std::vector<PrometheusDraft>& drafts, ServerSeries HaRuleOpt
     return true;
 }
 
+/// Returns `rendered`, the rules that the export adds, with the edits that the server's own copy of them has. Where
+/// both have changed one value, the edit wins.
+std::string withEditsOfAddedRules(
+    const std::string& rendered, const ExportPlan& plan, const deploy::DeployedServer& server)
+{
+    const auto files = filesReferencedBy(server, *mainConfigFile(server));
+    const auto edited = std::ranges::find_if(files, [](const deploy::ServerFile* file) {
+        return file->document.text.starts_with(deploy::generatedRulesHeader) &&
+            !std::ranges::any_of(yaml::itemsOf(file->document.root.get(), "groups"), isChartDownGroup);
+    });
+    const std::optional<std::string>& baseText = plan.options->addedRulesBase;
+    if (!baseText || edited == files.end())
+        return rendered;
+    const std::string& text = (*edited)->document.text;
+    const auto base = edit::checksumYaml(baseText->empty() ? rendered : *baseText, edit::ChecksumDepth::Values);
+    const auto own = edit::checksumYaml(text, edit::ChecksumDepth::Entries);
+    if (!base || !own || base->checksum == own->checksum)
+        return rendered;
+    const auto merged = edit::mergeYaml(*base, text, rendered, edit::MergeSide::Ours);
+    return merged ? merged->text : text;
+}
+
 /// Returns all exported files of one server, with prometheus.yml last. Moves them out of `draft`.
 Result<ConfigFiles> finishPrometheusFiles(ExportPlan& plan, PrometheusDraft& draft)
 {
@@ -184,7 +226,10 @@ Result<ConfigFiles> finishPrometheusFiles(ExportPlan& plan, PrometheusDraft& dra
     if (ruleOptions.alertmanagerCount > 0 || ruleOptions.needsDownAlert) {
         added = renderHaRules(plan, ruleOptions);
         added.path = haRulesFile;
-        out.push_back({.path = haRulesFile, .lines = annotateGeneratedText(added.text)});
+        const std::string text = withEditsOfAddedRules(added.text, plan, editor.server);
+        out.push_back({.path = haRulesFile, .lines = annotateGeneratedText(text)});
+        if (text != added.text)
+            redactRemainingSecrets(out.back().lines, plan, haRulesFile);
     }
     HALAB_TRY(addSecurityFiles(plan, editor.server, ownFolder, out));
     HALAB_TRY(moveSecretsToFiles(editor.file, plan, editor.server.kind, ownFolder));

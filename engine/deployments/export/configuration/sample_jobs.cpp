@@ -53,11 +53,14 @@ Status removeSamplesOfJob(edit::YamlEditor& file, const deploy::ScrapeJob& job, 
 
 SampleTargets findSampleTargets(const deploy::Deployment& deployment)
 {
-    if (!deployment.isLab)
+    if (!deployment.isLab && deployment.sampleTargets.empty())
         return {};
     std::set<std::string> hosts;
+    for (const std::string& address : deployment.sampleTargets)
+        hosts.insert(lint::parseHostAndPort(address).host);
     for (const deploy::DeployedServer* node : deployment.serversOfKind(deploy::ServerKind::Other))
-        hosts.insert(node->names.begin(), node->names.end());
+        if (deployment.isLab)
+            hosts.insert(node->names.begin(), node->names.end());
     for (const std::string& host : listDestinationHosts(deployment))
         hosts.erase(host);
     SampleTargets out;

@@ -17,7 +17,7 @@ struct SampleTargets {
     std::set<std::string> wholeJobs; ///< The jobs that have no other targets.
 };
 
-/// Returns no targets unless `deployment` is a lab.
+/// Returns no targets unless `deployment` is a lab, or the export of one.
 SampleTargets findSampleTargets(const deploy::Deployment& deployment);
 
 /// Removes `samples` from the files of each Prometheus. A job that has other targets keeps those.

@@ -199,18 +199,25 @@ std::string exportedSecretsFolder(deploy::ServerKind kind, const std::string& ow
     return std::string(exportSecretsFolder) + (ownFolder.empty() ? programName(kind) : ownFolder) + "/";
 }
 
-/// Returns `name` as a file name that `folder` does not have yet.
-std::string chooseSecretName(const ExportPlan& plan, const std::string& folder, std::string name)
+/// Returns `name` as a file name that `folder` does not have yet, and reserves it.
+std::string claimSecretName(ExportPlan& plan, const std::string& folder, std::string name)
 {
     std::ranges::replace_if(
         name, [](unsigned char c) { return std::isalnum(c) == 0 && c != '.' && c != '_'; }, '-');
     const std::string stem = name;
-    for (int n = 2; std::ranges::count(plan.missingValues, folder + name, &MissingValue::name) +
-             std::ranges::count(plan.givenSecrets, folder + name, &GivenSecret::path) >
-         0;
-         ++n)
+    for (int n = 2; !plan.secretPaths.insert(folder + name).second; ++n)
         name = stem + "-" + std::to_string(n);
     return name;
+}
+
+/// Returns true if moveSecretsToFiles() must leave the setting alone. connectWebhooks() writes the given URLs.
+bool staysInPlace(const ExportPlan& plan, const SecretSetting& secret)
+{
+    const ExportOptions& options = *plan.options;
+    return isPublicUrl(plan, secret) || isEarlierUrl(options.earlier.notificationUrl, secret.value) ||
+        isEarlierUrl(options.earlier.heartbeatUrl, secret.value) ||
+        (!secret.isFile && options.ownersValues.contains(secret.value) && !secret.value.starts_with('<') &&
+            nameInDummy(secret.value).empty());
 }
 
 /// Replaces the secret with a dummy, over which `helm --set-file` writes the content of a secret file.
@@ -263,7 +270,7 @@ std::string requestSecretFile(ExportPlan& plan, deploy::ServerKind kind, const s
     const std::string& content)
 {
     const std::string folder = exportedSecretsFolder(kind, ownFolder);
-    name = chooseSecretName(plan, folder, std::move(name));
+    name = claimSecretName(plan, folder, std::move(name));
     plan.groupOf(kind).secretFiles.push_back(name);
     plan.missingValues.push_back({.kind = MissingValue::Kind::SecretFile,
         .name = folder + name,
@@ -275,20 +282,33 @@ std::string requestSecretFile(ExportPlan& plan, deploy::ServerKind kind, const s
 std::string storeIfSecret(
     ExportPlan& plan, const std::string& ownFolder, const std::string& name, const std::string& url)
 {
-    if (plan.redactor.redactValue(name, "webhook_url", url) == url)
+    if (!isSecretFilePath(url) && plan.redactor.redactValue(name, "webhook_url", url) == url)
         return {};
     const std::string folder = exportedSecretsFolder(deploy::ServerKind::Alertmanager, ownFolder);
     for (const GivenSecret& secret : plan.givenSecrets)
         if (secret.url == url && secret.path.starts_with(folder))
             return secret.reference;
-    const std::string file = chooseSecretName(plan, folder, name);
+    const std::string file = claimSecretName(plan, folder, name);
     plan.alertmanager.secretFiles.push_back(file);
     plan.givenSecrets.push_back({.path = folder + file,
         .url = url,
         .reference = alertmanagerHasFileVariant("url", plan.alertmanager.release)
             ? plan.platform.secretsFolderOf(deploy::ServerKind::Alertmanager) + file
             : dummyFor("url", file)});
+    if (isSecretFilePath(url))
+        plan.missingValues.push_back({.kind = MissingValue::Kind::SecretFile,
+            .name = folder + file,
+            .text = plan.givenSecrets.back().reference,
+            .instruction =
+                "Create " + markdownCode(folder + file) + " with the secret URL that was given for this export."});
     return plan.givenSecrets.back().reference;
+}
+
+bool isEarlierUrl(const std::string& earlierUrl, const std::string& value)
+{
+    if (!isSecretFilePath(earlierUrl))
+        return !earlierUrl.empty() && value == earlierUrl;
+    return fileNameOf(earlierUrl) == (value.starts_with('/') ? std::string(fileNameOf(value)) : nameInDummy(value));
 }
 
 Status moveSecretsToFiles(
@@ -299,7 +319,7 @@ Status moveSecretsToFiles(
     std::map<std::string, std::string> moved; // original path or password -> exported path
     std::vector<deploy::YamlEditor::MemberReplacement> references;
     for (const SecretSetting& secret : secrets) {
-        if (isPublicUrl(plan, secret))
+        if (staysInPlace(plan, secret))
             continue;
         if (!secret.isFile) // people note the previous password next to the current one
             file.removeCommentAfter(secret.path, reasons::secret);
@@ -344,9 +364,7 @@ Status moveSecretsToFiles(
         if (path.empty())
             path = requestSecretFile(plan, kind, ownFolder,
                 secret.isFile ? std::string(fileNameOf(secret.value)) : secretFileName(file, secret), description);
-        if (secret.isFile)
-            HALAB_TRY(file.replace(secret.path, path, reasons::secret));
-        else
+        if (path != secret.value)
             references.push_back({.scalar = secret.path, .key = key + "_file", .value = path});
     }
     return file.replaceMembers(references, reasons::secret);

@@ -75,12 +75,16 @@ Status replaceLabWebhooks(
         const deploy::YamlPath receiver = deploy::YamlPath{"receivers"} / i, configs = receiver / "webhook_configs";
         const bool isHeartbeat = routing.receivers.contains(memberText(file.at(receiver), "name"));
         const std::string& givenUrl = isHeartbeat ? plan.options->heartbeatUrl : plan.options->notificationUrl;
+        const ProjectSettings& earlier = plan.options->earlier;
         for (std::size_t k = 0; k < yaml::itemsOf(file.at(configs)).size(); ++k) {
-            const std::string url = memberText(file.at(configs / k), "url");
-            if (!givenUrl.empty() && (isHeartbeat ? isLabNodeUrl(plan, url) : isLabReceiverUrl(plan, url))) {
+            const std::string oldKey = file.has(configs / k / "url_file") ? "url_file" : "url";
+            const std::string url = memberText(file.at(configs / k), oldKey);
+            const bool isAtLab = isHeartbeat ? isLabNodeUrl(plan, url) : isLabReceiverUrl(plan, url);
+            if (!givenUrl.empty() &&
+                (isAtLab || isEarlierUrl(isHeartbeat ? earlier.heartbeatUrl : earlier.notificationUrl, url))) {
                 const auto [key, value] = useGivenUrl(plan, ownFolder, isHeartbeat);
-                HALAB_TRY(key == "url" ? file.replace(configs / k / "url", value, reasons::givenUrl)
-                                       : file.replaceMember(configs / k / "url", key, value, reasons::givenUrl));
+                HALAB_TRY(key == oldKey ? file.replace(configs / k / key, value, reasons::givenUrl)
+                                        : file.replaceMember(configs / k / oldKey, key, value, reasons::givenUrl));
             } else if (isLabReceiverUrl(plan, url)) {
                 (isHeartbeat ? plan.labHeartbeatUrls : plan.labNotificationUrls).insert(url);
             }
@@ -111,7 +115,9 @@ Status connectWebhooks(
         file = std::move(cleaned); // A receiver in a flow list cannot be removed, and does no harm.
     HALAB_TRY(replaceLabWebhooks(file, plan, ownFolder, routing));
     const bool needsRoute = !routing.hasOwnRoute || (routing.isDiscarded && !plan.options->heartbeatUrl.empty());
-    if (!needsRoute || plan.prometheus.empty())
+    const bool mayAddRoute =
+        plan.options->correctsConfigurations || plan.options->heartbeatUrl != plan.options->earlier.heartbeatUrl;
+    if (!needsRoute || !mayAddRoute || plan.prometheus.empty())
         return {};
     plan.addsHeartbeatRoute = true;
     const auto [key, value] = chooseHeartbeatAddress(plan, ownFolder);

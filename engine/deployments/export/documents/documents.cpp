@@ -11,6 +11,7 @@
 
 #include <algorithm>
 #include <map>
+#include <ranges>
 #include <utility>
 
 namespace halab::exports {
@@ -71,6 +72,10 @@ std::string secretsSection(const ExportResult& exported)
     for (const ExportedFile& file : exported.files)
         if (file.isSecret())
             files.push_back(markdownCode(file.path));
+    if (!exported.existingSecrets.empty())
+        out += "\nGit ignores `secrets/`, so a clone of this folder needs these files again:\n\n" +
+            markdownList(exported.existingSecrets | std::views::transform(&MissingValue::instruction) |
+                std::ranges::to<std::vector>());
     if (!files.empty())
         out += "\nThe secret URLs that were given for this export are in " + lint::joinWithAnd(files) +
             ". Git ignores `secrets/`, so pass it on in another way.\n";
@@ -218,16 +223,12 @@ std::string renderReport(const ExportResult& exported)
 
 void writeExportDocuments(ExportResult& exported)
 {
-    auto userTexts = exported.ownFiles; // The user may have written a secret into them, which a document may quote.
-    for (const ExportedFile& file : exported.files)
-        if (file.generatedText)
-            userTexts[file.path] = deploy::textOf(file.lines);
-    const auto secrets = redact::findSecretsInFiles(userTexts);
     for (const auto& [path, text] : {std::pair("README.md", renderReadme(exported)),
              std::pair("RECIPES.md", exported.runbook.recipes), std::pair("REPORT.md", renderReport(exported))}) {
         std::erase_if(exported.files, [&path = path](const ExportedFile& file) { return file.path == path; });
-        exported.files.push_back(
-            {.path = path, .lines = deploy::linesOf(userTexts.empty() ? text : redact::redactMessage(text, secrets))});
+        exported.files.push_back({.path = path,
+            .lines = deploy::linesOf(
+                exported.keptSecrets.empty() ? text : redact::redactMessage(text, exported.keptSecrets))});
     }
     std::ranges::sort(exported.files, {}, &ExportedFile::path);
 }

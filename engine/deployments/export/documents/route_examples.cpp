@@ -6,6 +6,7 @@
 #include "export/configuration/second_receiver.h"
 #include "export/documents/markdown.h"
 #include "settings/inhibitions.h"
+#include "settings/route_index.h"
 
 #include <algorithm>
 #include <map>
@@ -113,22 +114,21 @@ std::vector<RouteExample> routeExampleAlerts(const deploy::AlertmanagerSetup& se
 {
     std::set<std::string, std::less<>> names{model::alertNameLabel}, seen;
     collectMatchedNames(setup.route, names);
+    const deploy::RouteIndex routes(setup.route);
     std::vector<RouteExample> out;
     for (std::size_t i = 0; i < alerts.size() && out.size() < limit; ++i) {
-        std::map<std::string, std::string> labels;
         RouteExample example;
         example.alertName = alerts[i].get(model::alertNameLabel);
         bool isPortable = true;
         for (const auto& label : alerts[i])
             if (names.contains(label.first) || (isAlsoKept && isPortableLabel(label) && isAlsoKept(label.second))) {
                 isPortable = isPortable && isPortableLabel(label);
-                labels.emplace(label);
                 example.labels.set(label.first, label.second);
             }
         example.arguments = formatAmtoolLabels(example.labels);
         if (!isPortable || !seen.insert(example.arguments).second)
             continue;
-        for (const deploy::DeployedRoute* route : setup.matchingRoutes(labels))
+        for (const deploy::DeployedRoute* route : routes.match(example.labels))
             example.receivers.push_back(route->receiver.value);
         if (!example.receivers.empty())
             out.push_back(std::move(example));

@@ -44,6 +44,21 @@ expect() {
 echo 'All tests passed.'
 )sh";
 
+constexpr std::string_view sameFilesFunction =
+    R"sh(# same_files FOLDER OTHER FILE...: fails unless both folders have the same FILEs, and the same rule files.
+same_files() {
+  folder=$1 other=$2
+  shift 2
+  { printf '%s\n' "$@"; for each in "$folder" "$other"; do (cd "$each" && grep -rl '^ *groups:' . || true); done; } |
+    while IFS= read -r file; do
+      diff -u "$folder/${file#./}" "$other/${file#./}" >&2 && continue
+      echo "The machines' copies of ${file#./} differ. Make each change for all machines." >&2
+      exit 1
+    done
+}
+
+)sh";
+
 constexpr std::string_view extractionTemplate =
     R"sh(# The tools cannot read @FILES@, so they get the rules and routes in a temporary folder.
 work=$(mktemp -d)
@@ -79,17 +94,18 @@ constexpr std::string_view routeExtractionTemplate = R"sh(awk '
 
 constexpr std::string_view routeTestsHeader =
     R"(# Who gets which alert. Each line has the receivers, and then the labels of an alert. ../test.sh runs them.
-# Change a line if you mean to change its route, and add one for each new route.
+# `halab export . --replace` writes this file anew when you have changed a route. Keep your own lines in own-routes.txt.
 )";
 
 /// An alert keeps all its labels, so that the tests also notice a new route that reads one of them. The exception is a
-/// placeholder, which the user would have to fill in here, too.
+/// placeholder, which the user would have to fill in here, too, and a value that may be a secret.
 std::string renderRouteTests(const ExportPlan& plan, const ConfigFiles& files, const std::vector<model::Labels>& alerts,
-    const std::vector<MissingValue>& missingValues)
+    const ExportResult& exported)
 {
     const auto isFinal = [&](std::string_view value) {
         return !value.contains(secretPlaceholder) && !deploy::isTemplate(value) &&
-            std::ranges::none_of(missingValues, [&](const MissingValue& missing) {
+            exported.keptSecrets.replaceDistinctiveIn(value) == value &&
+            std::ranges::none_of(exported.missingValues, [&](const MissingValue& missing) {
                 return missing.kind == MissingValue::Kind::MachineAddress && value.contains(missing.text);
             });
     };
@@ -102,8 +118,9 @@ std::string renderRouteTests(const ExportPlan& plan, const ConfigFiles& files, c
     }
     std::set<std::string> lines;
     for (const RouteExample& example : examples)
-        if (const std::string receivers = joined(example.receivers, ",");
-            !receivers.empty() && !std::ranges::contains(receivers, '\n'))
+        if (const std::string receivers = joined(example.receivers, ","); !receivers.empty() &&
+            !std::ranges::contains(receivers, '\n') &&
+            exported.keptSecrets.replaceDistinctiveIn(example.arguments) == example.arguments)
             lines.insert("expect " + quotedForShell(receivers) + example.arguments + "\n");
     return header + joined(lines, "");
 }
@@ -131,8 +148,26 @@ std::vector<std::pair<std::string, std::size_t>> listConfigFolders(const ExportP
     for (std::size_t i = 0; i < group.size(); ++i)
         out.emplace_back(
             plan.platform.hasOperator ? "." : configFolderOf(plan, group, i), group.areFilesShared() ? 0 : i);
+    std::ranges::sort(out); // The order of the servers is lost when the export is read.
     out.erase(std::ranges::unique(out).begin(), out.end());
     return out;
+}
+
+/// Returns the commands that compare the machines' copies of the files that all replicas share. The folder's other
+/// rule files are compared too, because the owner may add some.
+std::string renderCopyChecks(const ExportPlan& plan)
+{
+    std::string out;
+    for (const ServerGroup* group : {&plan.prometheus, &plan.alertmanager}) {
+        const auto folders = listConfigFolders(plan, *group);
+        for (std::size_t i = 1; group->areFilesShared() && i < folders.size(); ++i) {
+            out += "same_files " + quotedForShell(folders.front().first) + " " + quotedForShell(folders[i].first);
+            for (const ExportedFile& file : group->files.front())
+                out += " " + quotedForShell(file.path);
+            out += "\n";
+        }
+    }
+    return out.empty() ? out : std::string(sameFilesFunction) + out;
 }
 
 } // namespace
@@ -147,7 +182,7 @@ void addRuleTestFile(ExportResult& out, const std::string& name, const std::stri
 
 void addShippedTests(const ExportPlan& plan, const std::vector<model::Labels>& alerts, ExportResult& out)
 {
-    std::string checks;
+    std::string checks = renderCopyChecks(plan);
     const auto prometheusFolders = listConfigFolders(plan, plan.prometheus);
     for (std::size_t i = 0; i < prometheusFolders.size(); ++i) {
         const auto& [folder, index] = prometheusFolders[i];
@@ -166,10 +201,9 @@ void addShippedTests(const ExportPlan& plan, const std::vector<model::Labels>& a
         const std::string path = "tests/routes" + numberedSuffix(index) + ".txt";
         if (out.file(path) == nullptr)
             out.files.push_back({.path = path,
-                .lines = deploy::linesOf(
-                    renderRouteTests(plan, plan.alertmanager.files[index], alerts, out.missingValues))});
+                .lines = deploy::linesOf(renderRouteTests(plan, plan.alertmanager.files[index], alerts, out))});
         checks += "config=" + quotedForShell(folder + "/alertmanager.yml") + "\namtool check-config \"$config\"\n. ./" +
-            path + "\n";
+            path + "\n[ ! -f tests/own-routes.txt ] || . ./tests/own-routes.txt\n";
     }
     addScript(out, "test.sh",
         fillPlaceholders(testScriptTemplate,

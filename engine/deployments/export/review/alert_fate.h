@@ -11,7 +11,7 @@ namespace halab::exports {
 /// From best to worst.
 enum class AlertFate {
     Kept,
-    Waiting, ///< It depends on an address that is still to be filled in.
+    Waiting, ///< It depends on an address or a secret that is still to be filled in.
     Rerouted, ///< It keeps the receivers that notify somebody, but also reaches another one.
     MaybeLost, ///< It loses some series or integrations, or the files do not show whether it needs what was lost.
     Lost, ///< It can no longer fire, or no longer reach one of its receivers.

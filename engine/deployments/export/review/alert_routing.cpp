@@ -69,9 +69,8 @@ public:
                 evaluator.targets.push_back(&m_out.targets[index]);
         }
         const std::size_t classesMax = routedAlertsMax / std::clamp<std::size_t>(rules.size(), 1, routedAlertsMax);
-        std::map<std::string, std::size_t> indexByName;
         for (std::size_t i = 0; i < rules.size(); ++i) {
-            const auto [entry, isNew] = indexByName.try_emplace(rules[i]->title, m_out.rules.size());
+            const auto [entry, isNew] = m_out.ruleIndexByName.try_emplace(rules[i]->title, m_out.rules.size());
             if (isNew)
                 m_out.rules.push_back({.name = rules[i]->title,
                     .alertName = rules[i]->text.name,
@@ -288,8 +287,8 @@ bool AlertRouting::doReceiversDiffer(const RoutedRule& rule) const
 
 const RoutedRule* AlertRouting::findRule(const std::string& name) const
 {
-    const auto found = std::ranges::find(rules, name, &RoutedRule::name);
-    return found == rules.end() ? nullptr : &*found;
+    const auto found = ruleIndexByName.find(name);
+    return found == ruleIndexByName.end() ? nullptr : &rules[found->second];
 }
 
 AlertRouting evaluateRouting(const AlertingSetup& setup, TargetDetail detail)

@@ -7,6 +7,7 @@
 #include "export/review/alert_delivery.h"
 #include "settings/alert_evaluator.h"
 
+#include <map>
 #include <optional>
 #include <set>
 #include <string>
@@ -57,6 +58,7 @@ struct AlertRouting {
     std::vector<RouteRow> rows; ///< In the order in which they are tried.
     std::vector<deploy::TargetClass> targets; ///< A job's discovered targets are one class without addresses.
     std::vector<RoutedRule> rules; ///< In the order of their files.
+    std::map<std::string, std::size_t> ruleIndexByName; ///< Into `rules`.
     std::set<std::string> receivers; ///< Those with an integration.
     std::set<std::string> jobsWithoutExporter; ///< Those with a static target whose exporter is not known.
 

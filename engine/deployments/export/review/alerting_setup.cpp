@@ -171,18 +171,28 @@ std::vector<const DeployedRule*> AlertingSetup::listAlertingRules() const
 
 void AlertingSetup::addRouter(const deploy::DeployedServer& server)
 {
-    Router& router = m_routers.emplace_back(Router{.server = &server, .setup = &*server.alertmanager});
+    Router& router = m_routers.emplace_back(Router{
+        .server = &server, .setup = &*server.alertmanager, .routes = deploy::RouteIndex(server.alertmanager->route)});
     for (const deploy::DeployedRoute* route : router.setup->route.flattened()) {
         router.indexByRoute.emplace(route, router.indexByRoute.size());
         for (const model::Matcher& matcher : route->matchers)
-            m_matchedLabels[matcher.name()].matchers.push_back(matcher);
+            if (matcher.isRegex())
+                m_matchedLabels[matcher.name()].regexMatchers.push_back(matcher);
+            else
+                m_matchedLabels[matcher.name()].comparedValues.insert(matcher.value());
     }
+    for (const deploy::DeployedReceiver& receiver : router.setup->receivers)
+        for (const deploy::DeployedIntegration& integration : receiver.integrations)
+            router.receivers[receiver.name.value].integrations.insert(integration.type);
     const alertmanager::Traits& release = server.alertmanagerRelease();
     auto config = alertmanager::loadConfig(mainConfigFile(server)->document.text, {}, release);
     if (!config)
         return;
     for (const alertmanager::InhibitRuleConfig& rule : config->inhibitRules)
         router.inhibitRules.emplace_back(rule, release);
+    for (const alertmanager::ReceiverConfig& receiver : config->receivers)
+        router.receivers[receiver.name].sendsResolved =
+            std::ranges::any_of(receiver.integrations, &alertmanager::IntegrationConfig::sendResolved);
     router.config = std::move(*config);
 }
 
@@ -201,8 +211,10 @@ std::string AlertingSetup::routingKeyOf(const model::Labels& alert) const
         auto key = label.keysByValue.find(value);
         if (key == label.keysByValue.end()) {
             std::string results;
-            for (const model::Matcher& matcher : label.matchers)
+            for (const model::Matcher& matcher : label.regexMatchers)
                 results += matcher.matches(value) ? '1' : '0';
+            if (label.comparedValues.contains(value))
+                results.append("=").append(value);
             const auto shared =
                 label.keysByResults.try_emplace(results, std::to_string(label.keysByResults.size()) + ",");
             key = label.keysByValue.emplace(value, shared.first->second).first;
@@ -226,7 +238,7 @@ void AlertingSetup::route(const Router& router, std::size_t firstRoute, AlertDel
     for (const model::Labels& alert : delivery.alerts) {
         const auto [routes, isNew] = router.routesByKey.try_emplace(routingKeyOf(alert));
         if (isNew)
-            routes->second = router.setup->matchingRoutes({alert.begin(), alert.end()});
+            routes->second = router.routes.match(alert);
         delivery.areRoutesKnown = delivery.areRoutesKnown && !routes->second.empty();
         delivery.isInhibited = delivery.isInhibited || std::ranges::any_of(router.inhibitRules, [&](const auto& rule) {
             return rule.inhibitedBy(alert, {}) != nullptr;
@@ -243,12 +255,10 @@ void AlertingSetup::route(const Router& router, std::size_t firstRoute, AlertDel
             const Duration interval = std::max(group.first->repeatInterval, group.first->groupInterval);
             out.repeatInterval = out.repeatInterval == Duration{} ? interval : std::min(out.repeatInterval, interval);
         }
-        if (const deploy::DeployedReceiver* receiver = router.setup->receiver(name))
-            for (const deploy::DeployedIntegration& integration : receiver->integrations)
-                out.integrations.insert(integration.type);
-        if (const alertmanager::ReceiverConfig* receiver = router.config ? router.config->receiver(name) : nullptr)
-            out.sendsResolved =
-                std::ranges::any_of(receiver->integrations, &alertmanager::IntegrationConfig::sendResolved);
+        if (const auto receiver = router.receivers.find(name); receiver != router.receivers.end()) {
+            out.integrations.insert(receiver->second.integrations.begin(), receiver->second.integrations.end());
+            out.sendsResolved = receiver->second.sendsResolved;
+        }
     }
 }
 

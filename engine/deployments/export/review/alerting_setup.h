@@ -10,6 +10,7 @@
 #include "export/releases.h"
 #include "export/review/alert_delivery.h"
 #include "settings/alert_evaluator.h"
+#include "settings/route_index.h"
 
 #include <map>
 #include <optional>
@@ -89,6 +90,9 @@ private:
     struct Router {
         const deploy::DeployedServer* server = nullptr;
         const deploy::AlertmanagerSetup* setup = nullptr;
+        deploy::RouteIndex routes;
+        /// The integrations and `sendsResolved` of each receiver, by its name.
+        std::map<std::string, ReceiverDelivery> receivers = {};
         std::map<const deploy::DeployedRoute*, std::size_t> indexByRoute = {}; ///< Into DeployedRoute::flattened().
         std::optional<alertmanager::Config> config = {}; ///< std::nullopt if the file has placeholders or errors.
         std::vector<alertmanager::InhibitRule> inhibitRules = {};
@@ -97,7 +101,8 @@ private:
 
     /// The routes' matchers for one label.
     struct MatchedLabel {
-        std::vector<model::Matcher> matchers;
+        std::set<std::string, std::less<>> comparedValues; ///< Those of `=` and `!=`.
+        std::vector<model::Matcher> regexMatchers;
         /// Caches a short key for each value. Values that all matchers treat alike share it.
         mutable std::map<std::string, std::string, std::less<>> keysByValue, keysByResults;
     };

@@ -92,9 +92,10 @@ std::string explainDeadAddress(
         return other->name == host || std::ranges::contains(other->names, host);
     };
     const bool isInSameCluster = wasInCluster && plan.platform.isKubernetes; // its Services remain
-    if (std::ranges::any_of(resolved.servers, isLeftBehind)
-            ? !isInSameCluster
-            : std::ranges::any_of(input.serversOfKind(deploy::ServerKind::Other), isMeant))
+    if (input.sampleTargets.contains(address) ||
+        (std::ranges::any_of(resolved.servers, isLeftBehind)
+                ? !isInSameCluster
+                : std::ranges::any_of(input.serversOfKind(deploy::ServerKind::Other), isMeant)))
         return " is not part of the export, which has only Prometheus servers and Alertmanagers.";
     return {};
 }

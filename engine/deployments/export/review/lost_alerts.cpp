@@ -69,14 +69,14 @@ class AlertJudge {
 public:
     AlertJudge(const AlertingSetup& input, const AlertingSetup& exported, const AlertRouting& exportedRouting,
         const ExportPlan& plan, const std::vector<SeriesSource>& sources,
-        const std::map<std::string, std::string>& unreachableReceivers)
+        const std::map<std::string, std::string>& waitingReceivers)
         : m_input(input)
         , m_exported(exported)
         , m_inputRouting(evaluateRouting(input))
         , m_exportedRouting(exportedRouting)
         , m_plan(plan)
         , m_sources(sources)
-        , m_unreachableReceivers(unreachableReceivers)
+        , m_waitingReceivers(waitingReceivers)
         , m_droppedSettings(findDroppedConnectionSettings(plan.alertmanager))
         , m_routeExamples(input.exampleLabelsOfRoutes())
     {
@@ -85,7 +85,7 @@ public:
     /// `counterpart` is the exported rule, or nullptr.
     AlertVerdict judge(const DeployedRule& rule, const DeployedRule* counterpart)
     {
-        AlertVerdict out = judgeSources(rule.text, counterpart != nullptr);
+        AlertVerdict out = judgeSources(rule.text, counterpart != nullptr, listReadJobs(rule));
         out.alert = rule.text.name;
         if (counterpart == nullptr || !counterpart->text.isAlert)
             return out;
@@ -113,9 +113,10 @@ public:
         };
         const auto [other, isNew] = m_otherRouteVerdicts.try_emplace(
             {keyOf(m_input, sent) + "/" + keyOf(m_exported, exported), rule.text.labels});
-        for (std::size_t i = 0; isNew && i < m_routeExamples.size(); ++i)
-            compareDeliveries(m_input.deliver(rule, withMissingLabels(before, m_routeExamples[i])),
-                m_exported.deliver(*counterpart, withMissingLabels(after, m_routeExamples[i])), other->second);
+        if (isNew)
+            for (const model::Labels& more : listRouteExamples(rule.text))
+                compareDeliveries(m_input.deliver(rule, withMissingLabels(before, more)),
+                    m_exported.deliver(*counterpart, withMissingLabels(after, more)), other->second);
         for (const AlertVerdict& part : {other->second, compareEachTarget(rule, *counterpart)})
             if (part.fate >= AlertFate::MaybeLost)
                 keepWorse(out, AlertFate::MaybeLost, part.reason);
@@ -123,7 +124,7 @@ public:
         for (const RoutedAlert& alert : m_exportedRouting.findRule(counterpart->title)->alerts)
             receivers.insert(alert.delivery.receivers.begin(), alert.delivery.receivers.end());
         for (const auto& [receiver, delivery] : receivers)
-            if (const auto reason = m_unreachableReceivers.find(receiver); reason != m_unreachableReceivers.end())
+            if (const auto reason = m_waitingReceivers.find(receiver); reason != m_waitingReceivers.end())
                 keepWorse(out, AlertFate::Waiting, reason->second);
         return out;
     }
@@ -135,6 +136,24 @@ private:
             if (!labels.has(name))
                 labels.set(name, value);
         return labels;
+    }
+
+    /// Returns the labels that each route needs, without those that the rule overwrites. A template may read any label.
+    const std::set<model::Labels>& listRouteExamples(const RuleText& rule)
+    {
+        std::set<std::string> overwritten{model::alertNameLabel};
+        for (const auto& [name, value] : rule.labels)
+            overwritten.insert(name);
+        if (std::ranges::any_of(rule.labels, [](const auto& label) { return label.second.contains("{{"); }))
+            overwritten.clear();
+        const auto [entry, isNew] = m_examplesByOverwritten.try_emplace(overwritten);
+        for (std::size_t i = 0; isNew && i < m_routeExamples.size(); ++i) {
+            model::Labels example = m_routeExamples[i];
+            for (const std::string& name : overwritten)
+                example.remove(name);
+            entry->second.insert(std::move(example));
+        }
+        return entry->second;
     }
 
     /// Compares the rule's alerts for the other targets, whose labels may select other routes than those of the probe.
@@ -150,8 +169,18 @@ private:
         return out;
     }
 
+    /// Returns the jobs for whose targets the rule fires, or none if that is not known.
+    std::set<std::string> listReadJobs(const DeployedRule& rule) const
+    {
+        std::set<std::string> out;
+        for (const RoutedAlert& alert : m_inputRouting.findRule(rule.title)->alerts)
+            if (alert.targets)
+                out.insert(m_inputRouting.jobOf(alert));
+        return out;
+    }
+
     /// Judges whether the export has the rule, and still scrapes the targets that it reads.
-    AlertVerdict judgeSources(const RuleText& rule, bool isExported)
+    AlertVerdict judgeSources(const RuleText& rule, bool isExported, const std::set<std::string>& readJobs)
     {
         if (!isExported)
             return {.alert = {},
@@ -164,8 +193,9 @@ private:
         for (const auto* selector :
             expression ? promql::allSelectors(*expression) : std::vector<const promql::VectorSelector*>())
             if (!selector->name.starts_with("ALERTS"))
-                parts.push_back(m_input.rulesNamed(selector->name).empty() ? judgeSelector(*selector, m_sources)
-                                                                           : judgeRecordedSeries(selector->name));
+                parts.push_back(m_input.rulesNamed(selector->name).empty()
+                        ? judgeSelector(*selector, m_sources, readJobs)
+                        : judgeRecordedSeries(selector->name));
         return combineVerdicts(parts);
     }
 
@@ -179,7 +209,7 @@ private:
         const auto counterparts = pairRules(rules, m_exported.rulesNamed(name));
         std::vector<AlertVerdict> parts(rules.size());
         for (std::size_t i = 0; i < rules.size(); ++i)
-            parts[i] = judgeSources(rules[i].text, counterparts[i] != nullptr);
+            parts[i] = judgeSources(rules[i].text, counterparts[i] != nullptr, {});
         --m_depth;
         return m_recordedVerdicts[name] = combineVerdicts(parts);
     }
@@ -235,9 +265,10 @@ private:
     const AlertRouting& m_exportedRouting;
     const ExportPlan& m_plan;
     const std::vector<SeriesSource>& m_sources;
-    const std::map<std::string, std::string>& m_unreachableReceivers;
+    const std::map<std::string, std::string>& m_waitingReceivers;
     std::map<std::string, std::string> m_droppedSettings; ///< By receiver.
     std::vector<model::Labels> m_routeExamples;
+    std::map<std::set<std::string>, std::set<model::Labels>> m_examplesByOverwritten;
     /// By the routing keys of the alert on both sides, and the labels of its rule.
     std::map<std::pair<std::string, std::map<std::string, std::string>>, AlertVerdict> m_otherRouteVerdicts;
     std::map<std::string, AlertVerdict> m_recordedVerdicts;
@@ -262,9 +293,9 @@ bool hasChartAlerts(const deploy::Deployment& input)
 
 AlertVerdicts judgeAlerts(const AlertingSetup& input, const AlertingSetup& exported,
     const AlertRouting& exportedRouting, const ExportPlan& plan, const std::vector<SeriesSource>& sources,
-    const std::map<std::string, std::string>& unreachableReceivers)
+    const std::map<std::string, std::string>& waitingReceivers)
 {
-    AlertJudge judge(input, exported, exportedRouting, plan, sources, unreachableReceivers);
+    AlertJudge judge(input, exported, exportedRouting, plan, sources, waitingReceivers);
     AlertVerdicts out;
     for (const auto& [name, rules] : input.rules()) {
         const bool isHeartbeat = name == plan.heartbeatAlert;

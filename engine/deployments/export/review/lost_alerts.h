@@ -12,10 +12,10 @@
 
 namespace halab::exports {
 
-/// `exportedRouting` is the evaluation of `exported`. `unreachableReceivers` is as in TrialPlan.
+/// `exportedRouting` is the evaluation of `exported`. `waitingReceivers` is the result of findWaitingReceivers().
 AlertVerdicts judgeAlerts(const AlertingSetup& input, const AlertingSetup& exported,
     const AlertRouting& exportedRouting, const ExportPlan& plan, const std::vector<SeriesSource>& sources,
-    const std::map<std::string, std::string>& unreachableReceivers);
+    const std::map<std::string, std::string>& waitingReceivers);
 
 /// Returns true if a Prometheus of `input` has the alerts that come with kube-prometheus-stack.
 bool hasChartAlerts(const deploy::Deployment& input);

@@ -6,9 +6,11 @@
 #include "base/regex.h"
 #include "base/text.h"
 #include "export/documents/markdown.h"
+#include "redact/messages.h"
 
 #include <algorithm>
 #include <functional>
+#include <ranges>
 #include <set>
 #include <utility>
 
@@ -24,10 +26,19 @@ std::string_view withoutLineComment(std::string_view line)
     return deploy::isComment(line) ? std::string_view() : line.substr(0, line.find(" #"));
 }
 
-/// Returns whether `line` has `text`, and not only as a part of a longer name or address.
-bool hasWholeText(std::string_view line, std::string_view text)
+bool isNameCharacter(char c) { return isAsciiWordCharacter(c) || c == '-' || c == '.'; }
+
+/// Returns the names and addresses in `text`, without the characters between them.
+std::vector<std::string_view> splitIntoNames(std::string_view text)
 {
-    return containsWholeWord(line, text, [](char c) { return isAsciiWordCharacter(c) || c == '-' || c == '.'; });
+    std::vector<std::string_view> out;
+    for (std::size_t begin = 0, end = 0; end <= text.size(); ++end)
+        if (end == text.size() || !isNameCharacter(text[end])) {
+            if (end > begin)
+                out.push_back(text.substr(begin, end - begin));
+            begin = end + 1;
+        }
+    return out;
 }
 
 std::vector<ExportedLine> findExportedLines(
@@ -41,27 +52,32 @@ std::vector<ExportedLine> findExportedLines(
     return out;
 }
 
-/// Adds the lines of `file` that have a value to that value's places.
-void addPlaces(const ExportedFile& file, std::vector<MissingValue>& values)
+/// Adds the lines that have a value to that value's places. Only lines with the last name in it are searched, because
+/// there may be thousands of values.
+void addPlaces(const std::vector<ExportedFile>& files, std::vector<MissingValue>& values)
 {
-    std::string text; // one search of the whole text is much faster than one for each line
-    std::vector<std::size_t> lineEnds;
-    for (const auto& line : file.lines)
-        lineEnds.push_back(text.append(withoutLineComment(line.text)).append("\n").size());
+    std::multimap<std::string_view, MissingValue*> valuesByName;
     for (MissingValue& value : values)
-        for (auto at = text.find(value.text); at < text.size();) {
-            const auto index = static_cast<std::size_t>(std::ranges::upper_bound(lineEnds, at) - lineEnds.begin());
-            if (value.kind == ValueKind::Placeholder ||
-                hasWholeText(withoutLineComment(file.lines[index].text), value.text))
-                value.places.push_back({.file = file.path, .line = static_cast<int>(index) + 1});
-            at = text.find(value.text, lineEnds[index]);
+        if (const auto names = splitIntoNames(value.text); !names.empty())
+            valuesByName.emplace(names.back(), &value);
+    for (const ExportedFile& file : files)
+        for (std::size_t i = 0; i < file.lines.size() && !values.empty(); ++i) {
+            const std::string_view line = withoutLineComment(file.lines[i].text);
+            std::set<MissingValue*> candidates;
+            for (const std::string_view name : splitIntoNames(line))
+                for (auto [entry, end] = valuesByName.equal_range(name); entry != end; ++entry)
+                    candidates.insert(entry->second);
+            for (MissingValue* value : candidates)
+                if (value->kind == ValueKind::Placeholder ? line.contains(value->text)
+                                                          : containsWholeWord(line, value->text, isNameCharacter))
+                    value->places.push_back({.file = file.path, .line = static_cast<int>(i) + 1});
         }
 }
 
 void addExampleAddresses(const ExportPlan& plan, std::vector<MissingValue>& out)
 {
     for (std::size_t i = 0; i < plan.machineAddresses.size(); ++i)
-        if (const std::string& address = plan.machineAddresses[i]; address.starts_with("192.0.2."))
+        if (const std::string& address = plan.machineAddresses[i]; isExampleAddress(address))
             out.push_back({.kind = ValueKind::MachineAddress,
                 .name = address,
                 .text = address,
@@ -151,11 +167,34 @@ void addUnexpandedVariables(const deploy::AnnotatedLines& lines, std::vector<Mis
     }
 }
 
+/// Returns what the keys in `global` start with that are defaults for an integration of this type.
+std::string globalPrefixOf(const std::string& type) { return (type == "email" ? "smtp" : type) + "_"; }
+
+/// Returns true if the integration sets `key` itself, as a value or as a file.
+bool overridesGlobal(const yaml::Node& integration, std::string key)
+{
+    if (key.ends_with("_file"))
+        key.erase(key.rfind('_'));
+    return integration.find(key) != nullptr || integration.find(key + "_file") != nullptr;
+}
+
+/// Calls `visit` with the receiver's name, the type, the settings and the section `global` of each integration in the
+/// text of an alertmanager.yml.
+template <class Visit> void forEachIntegration(const std::string& text, const Visit& visit)
+{
+    const yaml::Node root = yaml::parseResolvedYaml(text);
+    for (const yaml::Node& receiver : yaml::itemsOf(&root, "receivers"))
+        for (const auto& [key, integrations] : receiver.members)
+            for (const yaml::Node& integration : integrations.items)
+                visit(memberText(&receiver, "name"), key.scalar.substr(0, key.scalar.rfind('_')), integration,
+                    yaml::memberOf(&root, "global"));
+}
+
 /// Returns the settings that say where an integration sends to, with those that it takes from `global`.
 std::vector<std::string> destinationsOf(
     const std::string& type, const yaml::Node& integration, const yaml::Node* global)
 {
-    const std::string prefix = (type == "email" ? "smtp" : type) + "_";
+    const std::string prefix = globalPrefixOf(type);
     std::vector<std::string> out;
     for (const std::string key : {"url", "api_url", "webhook_url", "smarthost"}) {
         std::string value = memberText(&integration, key) + memberText(&integration, key + "_file");
@@ -170,14 +209,12 @@ std::vector<std::string> destinationsOf(
 /// Returns each receiver's name with each of its destinations, from the text of an alertmanager.yml.
 std::vector<std::pair<std::string, std::string>> listDestinations(const std::string& text)
 {
-    const yaml::Node root = yaml::parseResolvedYaml(text);
     std::vector<std::pair<std::string, std::string>> out;
-    for (const yaml::Node& receiver : yaml::itemsOf(yaml::memberOf(&root, "receivers")))
-        for (const auto& [key, integrations] : receiver.members)
-            for (const yaml::Node& integration : integrations.items)
-                for (const std::string& destination : destinationsOf(
-                         key.scalar.substr(0, key.scalar.rfind('_')), integration, yaml::memberOf(&root, "global")))
-                    out.emplace_back(memberText(&receiver, "name"), destination);
+    forEachIntegration(text,
+        [&](const std::string& receiver, const std::string& type, const yaml::Node& own, const yaml::Node* global) {
+            for (const std::string& destination : destinationsOf(type, own, global))
+                out.emplace_back(receiver, destination);
+        });
     return out;
 }
 
@@ -192,6 +229,28 @@ std::string explainUnreachable(const ExportPlan& plan, const std::vector<Missing
     if (value != nullptr || destination.contains(secretPlaceholder) || destination.contains("${"))
         return formatText(I18n::tr("The address of the receiver %1 is still to be filled in."), {receiver});
     return {};
+}
+
+/// Returns the part of `line` in which it differs from `redacted`.
+std::string_view findRemovedPart(std::string_view line, std::string_view redacted)
+{
+    line.remove_prefix(std::size_t(std::ranges::mismatch(line, redacted).in1 - line.begin()));
+    line.remove_suffix(std::size_t(
+        std::ranges::mismatch(std::views::reverse(line), std::views::reverse(redacted)).in1 - line.rbegin()));
+    return trimmed(line, " '\"");
+}
+
+/// Returns the lines of a merged file, in which only the owner's own count as unchanged.
+deploy::AnnotatedLines markGeneratedLines(const ExportedFile& file)
+{
+    std::set<std::string, std::less<>> generated;
+    for (const std::string& line : deploy::splitLines(*file.generatedText))
+        generated.emplace(trimmed(line, " -"));
+    deploy::AnnotatedLines out = file.lines;
+    for (deploy::AnnotatedLine& line : out)
+        if (generated.contains(trimmed(line.text, " -")))
+            line.origin = deploy::AnnotatedLine::Origin::Added;
+    return out;
 }
 
 } // namespace
@@ -222,8 +281,7 @@ std::vector<MissingValue> findMissingValues(const ExportPlan& plan, const std::v
         for (const ConfigFiles& own : group->files)
             addUnexpandedVariables(own.back().lines, out);
     addUnexpandedVariables(plan.selection.manifests, out);
-    for (const ExportedFile& file : files)
-        addPlaces(file, out);
+    addPlaces(files, out);
     addRemovedSecrets(files, out);
     std::erase_if(out, [](const MissingValue& value) { // only some targets have machines
         return value.places.empty() && value.kind != ValueKind::File && value.kind != ValueKind::SecretFile &&
@@ -266,8 +324,40 @@ void addUnreachableAddresses(const ExportPlan& plan, const std::vector<MissingVa
                 out.brokenReceivers.try_emplace(receiver, explainUnreachable(plan, values, receiver, destination));
 }
 
-std::vector<ExportedLine> findSuspectedSecrets(const ExportPlan& plan, const std::vector<ExportedFile>& files)
+std::map<std::string, std::string> findWaitingReceivers(const ExportPlan& plan, const ExportResult& exported)
 {
+    std::map<std::string, std::string> out = exported.trialPlan.unreachableReceivers, secretFileByText;
+    for (const MissingValue& value : exported.missingValues)
+        if (value.kind == ValueKind::SecretFile)
+            secretFileByText[value.text] = value.name;
+    const auto examine = [&](const std::string& receiver, const std::string& text) {
+        if (const auto file = secretFileByText.find(text); file != secretFileByText.end())
+            out.try_emplace(receiver,
+                formatText(
+                    I18n::tr("The receiver %1 needs %2, which is still to be filled in."), {receiver, file->second}));
+        else if (text.contains(secretPlaceholder))
+            out.try_emplace(
+                receiver, formatText(I18n::tr("A secret of the receiver %1 is still to be filled in."), {receiver}));
+    };
+    for (const ConfigFiles& files : plan.alertmanager.files)
+        forEachIntegration(deploy::textOf(files.back().lines),
+            [&](const std::string& receiver, const std::string& type, const yaml::Node& own, const yaml::Node* global) {
+                yaml::forEachNode(own, [&](const yaml::Node& node) { examine(receiver, node.scalar); });
+                for (const auto& [key, text] : yaml::stringMapOf(global))
+                    if (key.starts_with(globalPrefixOf(type)) &&
+                        !overridesGlobal(own, key.substr(globalPrefixOf(type).size())))
+                        examine(receiver, text);
+            });
+    return out;
+}
+
+void findKeptSecrets(const ExportPlan& plan, ExportResult& out)
+{
+    auto ownersTexts = out.ownFiles;
+    for (const ExportedFile& file : out.files)
+        if (file.generatedText)
+            ownersTexts[file.path] = deploy::textOf(file.lines);
+    out.keptSecrets = redact::findSecretsInFiles(ownersTexts);
     const std::string marker = "SUSPECTED";
     std::set<std::string, std::less<>> suspected;
     const auto examine = [&](const std::string& path, const deploy::AnnotatedLines& lines) {
@@ -275,8 +365,10 @@ std::vector<ExportedLine> findSuspectedSecrets(const ExportPlan& plan, const std
         const auto redacted = deploy::splitLines(redactor.redactFile(path, deploy::textOf(lines)));
         for (std::size_t i = 0; i < std::min(lines.size(), redacted.size()); ++i)
             if (lines[i].origin == deploy::AnnotatedLine::Origin::Unchanged && redacted[i].contains(marker) &&
-                !lines[i].text.contains(secretPlaceholder))
+                !lines[i].text.contains(secretPlaceholder)) {
                 suspected.emplace(trimmed(lines[i].text, " -"));
+                out.keptSecrets.add(findRemovedPart(lines[i].text, redacted[i]), "***", path);
+            }
     };
     for (const ServerGroup* group : {&plan.prometheus, &plan.alertmanager})
         for (const ConfigFiles& own : group->files)
@@ -284,7 +376,11 @@ std::vector<ExportedLine> findSuspectedSecrets(const ExportPlan& plan, const std
                 if (!file.isGenerated)
                     examine(file.path, file.lines);
     examine(selectedResourcesFileName, plan.selection.manifests);
-    return findExportedLines(files, [&](std::string_view line) { return suspected.contains(trimmed(line, " -")); });
+    for (const ExportedFile& file : out.files)
+        if (file.generatedText)
+            examine(file.path, markGeneratedLines(file));
+    out.suspectedSecrets =
+        findExportedLines(out.files, [&](std::string_view line) { return suspected.contains(trimmed(line, " -")); });
 }
 
 } // namespace halab::exports

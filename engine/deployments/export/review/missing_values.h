@@ -28,7 +28,11 @@ const MissingValue* findValueAt(const std::vector<MissingValue>& values, std::st
 /// Records in `out` which addresses and receivers wait for one of `values`.
 void addUnreachableAddresses(const ExportPlan& plan, const std::vector<MissingValue>& values, TrialPlan& out);
 
-/// Returns the lines that come from the user's files and look as if they held a secret.
-std::vector<ExportedLine> findSuspectedSecrets(const ExportPlan& plan, const std::vector<ExportedFile>& files);
+/// Returns why each receiver that waits for an address or a secret cannot notify yet, by its name. Call it after
+/// addUnreachableAddresses().
+std::map<std::string, std::string> findWaitingReceivers(const ExportPlan& plan, const ExportResult& exported);
+
+/// Sets ExportResult::suspectedSecrets and ExportResult::keptSecrets.
+void findKeptSecrets(const ExportPlan& plan, ExportResult& out);
 
 } // namespace halab::exports

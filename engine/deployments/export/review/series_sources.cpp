@@ -67,6 +67,7 @@ public:
                         addressesOf(job), [&](const auto& address) { return isExportedServer(address); }))
                     labels.insert(job.name.value);
                 m_serverJobs.merge(labels);
+                m_exportedSettings[job.name.value] += job.canonicalSettings;
                 auto& parts = m_exportedJobs[job.name.value];
                 for (const auto* values : {&job.targets.staticTargets, &job.targets.discoveryKeys})
                     for (const deploy::SourceValue& value : *values)
@@ -200,7 +201,9 @@ private:
         const auto missing = std::ranges::find_if(m_missingValues, [&](const MissingValue& value) {
             const bool isExporter = value.kind == MissingValue::Kind::DeadAddress &&
                 job.canonicalSettings.find('"' + value.name + '"') != std::string::npos;
-            return isExporter || std::ranges::contains(addresses, value.name);
+            const bool isSecret = value.kind == MissingValue::Kind::SecretFile &&
+                m_exportedSettings.at(name).contains('"' + value.text + '"');
+            return isExporter || isSecret || std::ranges::contains(addresses, value.name);
         });
         if (missing == m_missingValues.end())
             sources.push_back({.job = name});
@@ -238,7 +241,7 @@ private:
 
     const ExportPlan& m_plan;
     const std::vector<MissingValue>& m_missingValues;
-    std::map<std::string, std::string> m_droppedSettings; ///< By job.
+    std::map<std::string, std::string> m_droppedSettings, m_exportedSettings; ///< By job.
     std::set<std::string> m_serverJobs; ///< The values of `job` with which the export scrapes its servers.
     std::map<std::string, std::set<std::string>> m_exportedJobs; ///< The static targets and discovery keys of each job.
 };
@@ -285,7 +288,8 @@ std::vector<SeriesSource> findSeriesSources(const deploy::Deployment& input, con
     return std::move(comparison.sources);
 }
 
-AlertVerdict judgeSelector(const promql::VectorSelector& selector, const std::vector<SeriesSource>& sources)
+AlertVerdict judgeSelector(const promql::VectorSelector& selector, const std::vector<SeriesSource>& sources,
+    const std::set<std::string>& readJobs)
 {
     const auto acceptsJob = [&](const std::string& job) {
         return std::ranges::all_of(selector.matchers,
@@ -293,7 +297,8 @@ AlertVerdict judgeSelector(const promql::VectorSelector& selector, const std::ve
     };
     SourceList all;
     for (const SeriesSource& source : sources)
-        all.push_back(&source);
+        if (source.fate != AlertFate::Waiting || readJobs.empty() || readJobs.contains(source.job))
+            all.push_back(&source);
     const bool namesJob = !acceptsJob("");
     SourceList candidates = filterSources(all, [&](const SeriesSource& source) { return acceptsJob(source.job); });
     if (!namesJob || !std::ranges::all_of(candidates, &SeriesSource::isSample))

@@ -8,6 +8,7 @@
 #include "export/target.h"
 #include "promql/ast.h"
 
+#include <set>
 #include <string>
 #include <vector>
 
@@ -30,6 +31,8 @@ std::vector<SeriesSource> findSeriesSources(const deploy::Deployment& input, con
     const ExportPlan& plan, const std::vector<MissingValue>& missingValues, const SampleTargets& omittedSamples);
 
 /// Returns the fate of the series that `selector` selects. AlertVerdict::alert is empty.
-AlertVerdict judgeSelector(const promql::VectorSelector& selector, const std::vector<SeriesSource>& sources);
+/// A job that waits for a value counts only if it is among `readJobs`, or if that is empty.
+AlertVerdict judgeSelector(const promql::VectorSelector& selector, const std::vector<SeriesSource>& sources,
+    const std::set<std::string>& readJobs);
 
 } // namespace halab::exports

@@ -113,9 +113,9 @@ std::string renderComposePeerFlags(const ExportPlan& plan)
     if (plan.alertmanager.size() == 2)
         return "    - --cluster.peer=${PEER}:9094\n";
     std::string out;
-    for (std::size_t i = 0; plan.alertmanager.size() > 2 && i < plan.alertmanager.size(); ++i)
-        out += "    - --cluster.peer=${MACHINE_" + std::to_string(plan.alertmanager.members[i].machineIndex + 1) +
-            "}:9094\n";
+    for (std::size_t i = 0; plan.alertmanager.size() > 2 && i < plan.machineCount(); ++i)
+        if (plan.alertmanager.memberOnMachine(i) != nullptr)
+            out += "    - --cluster.peer=${MACHINE_" + std::to_string(i + 1) + "}:9094\n";
     return out;
 }
 

@@ -50,9 +50,11 @@ insert_secret_urls() {
 }
 
 # with_new_paths FILE COMMAND...: runs COMMAND on a copy of FILE that refers to the new files, not to those in /etc.
+# A file that only the machine has, such as a certificate, keeps its path.
 with_new_paths() {
   copy=$new/prometheus/.checked.yml
-  sed "s|/etc/prometheus/|$new/prometheus/|g" "$1" >"$copy"
+  NEW=$new perl -pe 's|/etc/prometheus/([^\s,"\x27\]}]*)|-f $& && !-e "$ENV{NEW}/prometheus/$1" ? $& : "$ENV{NEW}/prometheus/$1"|ge' \
+    "$1" >"$copy"
   name=${1##*/}
   echo "Checking $machine/etc/prometheus/$name"
   shift

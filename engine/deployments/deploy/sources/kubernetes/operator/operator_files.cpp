@@ -29,13 +29,6 @@ std::string sourceTextOf(const ClusterContext& site, const Manifest& manifest, c
 }
 
 /// Returns true for the self-monitoring rule group that every HA Lab export generates anew.
-bool isExportedRuleGroup(const Node& group)
-{
-    return memberText(&group, "name") == "high-availability" &&
-        std::ranges::any_of(itemsOf(memberOf(&group, "rules")),
-            [](const Node& rule) { return memberText(&rule, "alert") == "PrometheusMissesAlertmanagers"; });
-}
-
 /// Returns the lines of the first `count` items of an unindented YAML list.
 std::string firstItems(const std::string& text, std::size_t count)
 {
