@@ -134,6 +134,9 @@ private Q_SLOTS:
         TypedLesson cluster(ownCluster());
         QVERIFY(cluster.type("add receiver").contains("could not write a draft"));
         QVERIFY(!cluster.type("add target").contains("could not write") && !cluster.lesson().hasDraft());
+        QVERIFY(cluster.type("quit").contains("you lose the changes") && !cluster.lesson().isOver());
+        cluster.lesson().enter("yes");
+        QVERIFY(cluster.lesson().isOver());
         QSettings::setPath(QSettings::NativeFormat, QSettings::UserScope, dataPath("halab/drafts"));
         TypedLesson exercise({.labFolder = TypedLesson::courseLab("silence-sync"), .progressId = "unwritable"});
         QSettings::setPath(QSettings::NativeFormat, QSettings::UserScope, dataPath("settings"));

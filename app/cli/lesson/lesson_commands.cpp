@@ -201,6 +201,9 @@ void TerminalLesson::addTimeCommands()
         .summary = "Leaves the lab. Finished steps are saved, and unsaved changes to a cluster are kept in a draft.",
         .aliases = {"exit", "q"},
         .run = [this](const CommandCall&) {
+            if (m_cluster.hasFailedDraft())
+                return confirm(I18n::tr("No draft could be written, so you lose the changes that you have not saved."),
+                    [this] { m_hasQuit = true; });
             m_hasQuit = true;
             return CommandResponse();
         }});
