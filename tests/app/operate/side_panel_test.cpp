@@ -1,6 +1,7 @@
 // Tests the settings beside the picture in the real window: forms, files of replicas, several cards, and the way back.
 
 #include "app/lab_window.h"
+#include "convert/design_deployment.h"
 #include "gui/inspector/configuration/configuration_page.h"
 #include "gui/inspector/configuration/file_editor.h"
 #include "gui/kit/widgets/finding_card.h"
@@ -10,6 +11,7 @@
 #include "gui/operate/editor/changes_view.h"
 #include "gui/operate/editor/settings_form.h"
 #include "gui/operate/editor/topology_editor.h"
+#include "gui/operate/export/export_page.h"
 #include "gui/operate/export/pair_list.h"
 #include "gui/shell/clusters/alert_following.h"
 #include "gui/shell/clusters/cluster_editing.h"
@@ -19,6 +21,7 @@
 #include "gui/workspace/panes/bottom_pane.h"
 #include "pairing/pair_inputs.h"
 #include "support/company_design.h"
+#include "support/design_texts.h"
 #include "support/registry.h"
 
 #include <QComboBox>
@@ -444,7 +447,4 @@ private Q_SLOTS:
 };
 
 HALAB_TEST(SidePanelTest, "side_panel")
-#include "convert/design_deployment.h"
-#include "gui/operate/export/export_page.h"
 #include "side_panel_test.moc"
-#include "support/design_texts.h"

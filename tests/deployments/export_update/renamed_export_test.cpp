@@ -1,5 +1,6 @@
 // Tests that hand edits of an export follow a renamed machine.
 
+#include "export_update/temporary_export.h"
 #include "support/design_texts.h"
 #include "support/registry.h"
 
@@ -53,5 +54,4 @@ private Q_SLOTS:
 };
 
 HALAB_TEST(RenamedExportTest, "renamed_export")
-#include "export_update/temporary_export.h"
 #include "renamed_export_test.moc"
