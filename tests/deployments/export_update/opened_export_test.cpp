@@ -115,6 +115,17 @@ private Q_SLOTS:
             QCOMPARE(text, unedited.at(path));
     }
 
+    void addsARuleToTheOwnersFile()
+    {
+        exportCompany("compose");
+        const std::string addedRules = m_export->readConfigurations().at("conf/ha.yml");
+        open();
+        edit("rule +;name=ApiDown;expression=up == 0");
+        VERIFY_RESULT(save());
+        QVERIFY(m_export->deploys("ApiDown"));
+        QCOMPARE(m_export->readConfigurations().at("conf/ha.yml"), addedRules);
+    }
+
     static void anotherTargetHasTheMachinesAndTheEdits_data() { addTargetRows(); }
     void anotherTargetHasTheMachinesAndTheEdits()
     {

@@ -74,10 +74,22 @@ Status appendAlertingRule(NodeSpec& prometheus, const std::string& block)
             return appendListItem(file, group / "rules", block);
         });
     };
+    const std::string main = mainConfigPathOf(prometheus);
+    const auto pathOf = [&](const std::string& name) { return resolveNodePath(main, name); };
+    const auto load = [&](const std::string& path) {
+        const auto file = prometheus.files.find(path);
+        return file == prometheus.files.end()
+            ? yaml::Node()
+            : yaml::load(file->second, path, yaml::Dialect::GoV3).value_or(yaml::Node());
+    };
+    // The order of rule_files comes first, because an export lists the owner's rules before its own.
+    const yaml::Node config = load(main);
+    for (const yaml::Node& entry : itemsOf(&config, "rule_files"))
+        if (load(pathOf(entry.scalar)).find("groups"))
+            return appendTo(pathOf(entry.scalar));
     for (const auto& [path, text] : prometheus.files)
-        if (const auto root = yaml::load(text, path, yaml::Dialect::GoV3); root && root->find("groups"))
+        if (load(path).find("groups"))
             return appendTo(path);
-    const auto pathOf = [&](const std::string& name) { return resolveNodePath(mainConfigPathOf(prometheus), name); };
     std::string name = "alerts.yml";
     HALAB_TRY(editNodeConfig(prometheus, [&](edit::YamlEditor& file) -> Status {
         for (const yaml::Node& entry : itemsOf(&file.root(), "rule_files"))
