@@ -222,7 +222,8 @@ private Q_SLOTS:
         LabWindow lab;
         Student student(lab.window());
         auto* page = openExportPage(lab, student);
-        page->showDeployment(QStringLiteral("Quay"), deploy::readDeployment(test::composePairFiles({})).deployment);
+        page->showDeployment(
+            QStringLiteral("Quay"), ExportInput{deploy::readDeployment(test::composePairFiles({})).deployment});
         auto* release = student.find<QLineEdit>(QStringLiteral("exportPrometheusRelease"));
         release->setText(QStringLiteral("1.8"));
         QVERIFY(!page->settingsForm()->isValid());
@@ -246,7 +247,8 @@ private Q_SLOTS:
         LabWindow lab;
         Student student(lab.window());
         auto* page = openExportPage(lab, student);
-        page->showDeployment(QStringLiteral("Quay"), deploy::readDeployment(test::chartWithMonitorsFiles()).deployment);
+        page->showDeployment(
+            QStringLiteral("Quay"), ExportInput{deploy::readDeployment(test::chartWithMonitorsFiles()).deployment});
         student.find<QLineEdit>(QStringLiteral("exportNotifications"))
             ->setText(QStringLiteral("http://pager.example/"));
         QVERIFY(student.waitFor([&] { return page->isTrialFinished(); }));
@@ -326,7 +328,7 @@ private Q_SLOTS:
         const auto files = test::composePairFiles(
             {.prometheusConfig =
                     "scrape_configs:\n- {job_name: node, static_configs: [{targets: ['localhost:9100']}]}\n"});
-        page.showDeployment(QStringLiteral("Quay"), deploy::readDeployment(files).deployment);
+        page.showDeployment(QStringLiteral("Quay"), ExportInput{deploy::readDeployment(files).deployment});
         page.focusFirst();
         QVERIFY(page.findChild<QCheckBox*>(QStringLiteral("exportNoSamples"))->isHidden());
         clickButtonFor(page, "localhost:9100");
@@ -336,12 +338,13 @@ private Q_SLOTS:
 
     void reportsOnlyLatestSettings()
     {
-        const auto deployment =
-            std::make_shared<const deploy::Deployment>(deploy::readDeployment(test::composePairFiles({})).deployment);
+        const auto input = std::make_shared<const ExportInput>(
+            ExportInput{deploy::readDeployment(test::composePairFiles({})).deployment});
         QStringList titles;
-        ExportGenerator generator([&](const auto& result) { titles << result->runbook.title.c_str(); }, nullptr);
+        ExportGenerator generator(
+            [&](const auto& result) { titles << result->exported.runbook.title.c_str(); }, nullptr);
         for (const char* target : {"docker", "debian", "helm"}) {
-            generator.request({deployment, exports::findExportTarget(target), {}}, false);
+            generator.request({input, exports::findExportTarget(target), {}}, false);
             // This starts the export, but delivers no result.
             QTimerEvent timeout(generator.findChild<QTimer*>()->timerId());
             QCoreApplication::sendEvent(generator.findChild<QTimer*>(), &timeout);

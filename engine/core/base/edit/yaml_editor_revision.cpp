@@ -196,7 +196,7 @@ private:
         if (element.value->kind != yaml::Node::Kind::Scalar)
             return {};
         const TextPosition end = m_document.endOfScalar(element, false);
-        std::string rest = m_document.m_lines[end.line].text.substr(end.byte);
+        const std::string rest = m_document.m_lines[end.line].text.substr(end.byte);
         return isComment(rest) ? rest : std::string();
     }
 
