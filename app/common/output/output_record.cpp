@@ -6,6 +6,7 @@
 #include "export/target.h"
 
 #include <QByteArray>
+#include <QByteArrayList>
 
 #include <algorithm>
 #include <vector>
