@@ -3,9 +3,9 @@
 #include "base/text.h"
 #include "common/plain_text.h"
 #include "gui/kit/theme/theme.h"
+#include "gui/kit/widgets/text/diff_view.h"
 #include "gui/kit/widgets/text/display_text.h"
 #include "gui/kit/widgets/widget_factories.h"
-#include "gui/operate/editor/diff_view.h"
 #include "gui/operate/pair/pair_summary_view.h"
 #include "gui/operate/pair/patch_buttons.h"
 

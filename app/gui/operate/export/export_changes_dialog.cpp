@@ -6,9 +6,9 @@
 #include "common/output/output_folder.h"
 #include "deploy/secrets.h"
 #include "gui/kit/theme/theme.h"
+#include "gui/kit/widgets/text/diff_view.h"
 #include "gui/kit/widgets/text/display_text.h"
 #include "gui/kit/widgets/widget_factories.h"
-#include "gui/operate/editor/diff_view.h"
 
 #include <QLabel>
 #include <QPlainTextEdit>

@@ -1,4 +1,4 @@
-#include "gui/operate/editor/diff_view.h"
+#include "gui/kit/widgets/text/diff_view.h"
 
 #include "base/text_file.h"
 #include "gui/kit/theme/theme.h"
