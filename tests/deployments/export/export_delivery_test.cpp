@@ -1,6 +1,6 @@
 // Tests the verdicts that come from sending each alert through the input and through the export.
 
-#include "deploy/production_pair.h"
+#include "export/filled_secrets.h"
 #include "support/registry.h"
 
 using namespace halab;
@@ -38,7 +38,7 @@ class ExportDeliveryTest : public QObject {
 
     static exports::AlertVerdict verdictOf(const FileTextsByPath& files, const std::string& target)
     {
-        return exportFiles(files, target, newestReleases(target)).value().alertVerdicts.alerts.at(0);
+        return exportWithFilledSecrets(files, target, newestReleases(target)).alertVerdicts.alerts.at(0);
     }
 
 private Q_SLOTS:

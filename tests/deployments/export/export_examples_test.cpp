@@ -49,6 +49,7 @@ private Q_SLOTS:
         const auto isOwnRules = [](const auto& file) { return file.first.ends_with("/ha.yml"); }; // see ha.test.yml
         QCOMPARE(std::erase_if(texts, isOwnRules), std::erase_if(expectedFiles, isOwnRules));
         expectedFiles[".gitignore"] = "secrets/\n";
+        expectedFiles[".gitattributes"] = "* text=auto eol=lf\n";
         for (auto& [name, expected] : expectedFiles) {
             replaceAll(expected, "v3.13.2",
                 deploy::formatImageTag(deploy::recommendedRelease(deploy::ServerKind::Prometheus).version));

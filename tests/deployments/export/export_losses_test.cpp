@@ -3,6 +3,7 @@
 
 #include "deploy/operator_inputs.h"
 #include "export/documents/summary.h"
+#include "export/filled_secrets.h"
 #include "export/targets/operator_translator.h"
 #include "lint/linter.h"
 #include "support/registry.h"
@@ -100,7 +101,7 @@ private Q_SLOTS:
         QFETCH(const std::string, target);
         QFETCH(const AlertFate, fate);
         QFETCH(const QString, reason);
-        const auto exported = exportFiles(files, target).value();
+        const auto exported = exportWithFilledSecrets(files, target);
         const QString report = textOf(exported, "REPORT.md");
         QCOMPARE(exported.alertVerdicts.alerts.size(), 1U);
         const exports::AlertVerdict& verdict = exported.alertVerdicts.alerts.front();
@@ -111,6 +112,16 @@ private Q_SLOTS:
             const std::string firstLine = exports::summarizeExport(exported).front().text;
             QVERIFY2(firstLine.find("1 of 1 alerts") != std::string::npos, firstLine.c_str());
             QVERIFY(textOf(exported, "README.md").left(200).contains(firstLine.c_str()));
+        }
+    }
+
+    void alertWaitsForTheSecretOfItsReceiver()
+    {
+        const auto files = cranePair("static_configs: [{targets: ['crane.example:80']}]", "up == 0");
+        for (const exports::ExportTarget& target : exports::exportTargets()) {
+            const auto verdict = exportFiles(files, std::string(target.name)).value().alertVerdicts.alerts.at(0);
+            QVERIFY2(verdict.fate == AlertFate::Waiting && verdict.reason.contains("crew-routing_key"),
+                verdict.reason.c_str());
         }
     }
 

@@ -2,7 +2,7 @@
 // HALAB_SEED and HALAB_CASES choose the generated rules and routes.
 
 #include "base/i18n.h"
-#include "deploy/production_pair.h"
+#include "export/filled_secrets.h"
 #include "oracle/processes.h"
 #include "support/registry.h"
 #include "support/sweep.h"
@@ -141,7 +141,7 @@ private Q_SLOTS:
             const auto input = deploy::readDeployment(files).deployment;
             std::map<std::string, std::set<QByteArray>> expected;
             for (const auto& target : exports::exportTargets()) {
-                const auto exported = exports::exportDeployment(input, target, {}).value();
+                const auto exported = exportWithFilledSecrets(files, std::string(target.name));
                 const auto output = exports::readExportBack(exported).deployment;
                 for (const exports::AlertVerdict& verdict : exported.alertVerdicts.alerts) {
                     if (!expected.contains(verdict.alert))

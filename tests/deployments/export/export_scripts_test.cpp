@@ -60,7 +60,7 @@ private Q_SLOTS:
     {
         QTest::addColumn<QString>("expected");
         QTest::newRow("true") << "passed";
-        QTest::newRow("echo '# a note' | tee -a machine-?/etc/prometheus/rules.yml") << "passed";
+        QTest::newRow("echo '# a note' | tee -a machine-?/etc/prometheus/rules.yml >/dev/null") << "passed";
         QTest::newRow("echo '# a note' >>machine-2/etc/prometheus/rules.yml") << "failed";
         QTest::newRow("sed -i s/30s/20s/ machine-1/etc/prometheus/prometheus.yml") << "failed";
         QTest::newRow("echo 'templates: []' >>machine-1/etc/prometheus/alertmanager.yml") << "failed";
@@ -70,7 +70,7 @@ private Q_SLOTS:
     {
         QTEST(runInExport("debian", {},
                   QTest::currentDataTag() +
-                      QString(" >/dev/null; PROMTOOL=true AMTOOL=true ./test.sh >/dev/null 2>&1 && echo passed "
+                      QString("; PROMTOOL=true AMTOOL=true ./test.sh >/dev/null 2>&1 && echo passed "
                               "|| echo failed")),
             "expected");
     }
