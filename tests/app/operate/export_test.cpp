@@ -237,7 +237,7 @@ private Q_SLOTS:
         selectFile(*page, QStringLiteral("compose.yaml"));
         QVERIFY(page->text()->text().contains(QLatin1String("prometheus:v2.53.5")));
         page->save(folder.path());
-        QVERIFY(student.waitFor([] { return QApplication::activeModalWidget() != nullptr; }));
+        QVERIFY(student.waitFor([&] { return student.find("writeChanges") != nullptr; }));
         QApplication::activeModalWidget()->close();
         QVERIFY(page->text()->text().contains(QLatin1String("prometheus:v3.5.1")));
     }

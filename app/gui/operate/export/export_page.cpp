@@ -301,6 +301,13 @@ void ExportPage::write(const QString& folder, const ExportFolder& planned)
         return showMessageBox(this, sanitizeText(result.error().toString()));
     }
     m_destination = {}; // The next save reads the folder again.
+    if (m_input->name.empty() && m_input->project.empty() && hasCapability(Capability::Folders)) {
+        ExportInput input = *m_input; // It has no name by which the next save could recognize it.
+        input.project = path;
+        m_input = std::make_shared<const ExportInput>(std::move(input));
+        m_elsewhereButton->show();
+        showExport();
+    }
     deliverSavedFile(folder);
     m_statusLabel->setText(sanitizeText(exports::describeNextStep(m_export, "README.md")));
     if (!hasCapability(Capability::Folders))
