@@ -29,9 +29,6 @@ private Q_SLOTS:
             {OutputKind::Link, "https://example.org/#" + share::encodeLink({}) + '\n'},
             {OutputKind::Progress, toJson(CourseProgress())}, {OutputKind::Silences, lab::exportSilences("[]").value()},
             {OutputKind::Silences, lab::exportSilences(R"([{"id":"a","matchers":[]}])").value()},
-            {OutputKind::ResultsCsv, classroom::formatResultsCsv(classroom::Roster({}, [] { return "ticket"; }))},
-            {OutputKind::ResultsCsv, // as release 1.6 wrote it
-                "seat,name,exercise,steps done,steps,points,minutes,hints taken,hints sent\r\n"},
             {OutputKind::Workbook, makeXlsxWorkbook({{"Seats", {"name"}, {}}})}};
         for (const auto& [oldKind, oldBytes] : samples)
             for (const auto& [newKind, newBytes] : samples) {
@@ -43,6 +40,17 @@ private Q_SLOTS:
                 QCOMPARE(several.has_value(), newKind == oldKind);
                 QCOMPARE(QFileInfo::exists(folder.filePath("file2")), newKind == oldKind);
             }
+    }
+
+    static void replacesCsvOnlyIfItIsAsLastWritten()
+    {
+        const QTemporaryDir folder;
+        const auto path = folder.filePath("results.csv").toStdString();
+        const std::string table = classroom::formatResultsCsv(classroom::Roster({}, [] { return "ticket"; }));
+        QVERIFY(writeOutputFile(path, OutputKind::ResultsCsv, table));
+        QVERIFY(!writeOutputFile(path, OutputKind::ResultsCsv, table));
+        QVERIFY(writeOutputFile(path, OutputKind::ResultsCsv, table + "1,Ann\r\n", table));
+        QVERIFY(!writeOutputFile(path, OutputKind::ResultsCsv, table, table));
     }
 
     static void refusesTheSameFormatFromOtherPrograms()

@@ -120,7 +120,7 @@ steps:
     /// link.
     void replacesReportAtomically()
     {
-        const QByteArray old = "<testsuites name=\"halab grade\"/>\n";
+        const auto old = QByteArray::fromStdString(app::sealOutput(app::OutputKind::JUnit, "<testsuites/>\n"));
         write(QStringLiteral("report.xml"), old);
         const QString grade = QStringLiteral("$HALAB grade silence-sync --runtime=simulated --junit ");
         auto full = runShell(QStringLiteral("trap '' XFSZ; ulimit -f 0; ") + grade + QStringLiteral("report.xml"));
@@ -184,7 +184,7 @@ steps:
             app::writeOutputFile(path, app::OutputKind::JUnit, "b").has_value() &&
             ::stat(path.c_str(), &fileStat) == 0);
         QCOMPARE(fileStat.st_mode & 0777U, 0604U);
-        QCOMPARE(read(QStringLiteral("rights.xml")), QByteArray("b"));
+        QCOMPARE(read(QStringLiteral("rights.xml")).toStdString(), app::sealOutput(app::OutputKind::JUnit, "b"));
     }
 
     /// Every non-zero exit code comes with a message on stderr.

@@ -106,7 +106,9 @@ private Q_SLOTS:
         QProcess command;
         command.start(qEnvironmentVariable("HALAB_BIN_DIR") + "/halab", {"pair", input});
         QVERIFY(command.waitForFinished(-1));
-        QCOMPARE(patch.readAll(), "# Written by HA Lab, for git apply.\n" + command.readAllStandardOutput());
+        const QByteArray saved = patch.readAll();
+        QCOMPARE(saved.left(saved.lastIndexOf("# HA Lab checksum")),
+            "# Written by HA Lab, for git apply.\n" + command.readAllStandardOutput());
     }
 };
 

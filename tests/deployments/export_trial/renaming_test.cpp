@@ -1,7 +1,7 @@
 // Tests that the names of servers, jobs, receivers and alerts change no verdict of an export, even if the export uses
 // the same names for its own parts. HALAB_SEED chooses the names, and HALAB_CASES how many sets each target gets.
 
-#include "deploy/production_pair.h"
+#include "export/filled_secrets.h"
 #include "support/registry.h"
 #include "verdict/export_trial.h"
 
@@ -63,7 +63,8 @@ receivers:
 
     static std::string verdictsFor(const Names& names)
     {
-        const auto exported = verdict::runExportTrial(exportFiles(makeFiles(names), QTest::currentDataTag()).value());
+        const auto exported =
+            verdict::runExportTrial(exportWithFilledSecrets(makeFiles(names), QTest::currentDataTag()));
         std::string out = joined(exported.newErrors);
         for (const exports::AlertVerdict& verdict : exported.alertVerdicts.alerts)
             out += verdict.fate == exports::AlertFate::Kept ? "kept " : verdict.reason;
