@@ -68,8 +68,6 @@ private Q_SLOTS:
             "debian", AlertFate::Lost, "crew notifies nobody");
         row("a target on localhost", cranePair("static_configs: [{targets: ['localhost:9100']}]", down), "kubernetes",
             AlertFate::Waiting, "localhost:9100");
-        row("a secret address", cranePair(fixed, down, "webhook_configs: [{url: 'https://a.example/b'}]"), "compose",
-            AlertFate::Waiting, "crew");
         for (const char* target : {"operator", "helm"}) {
             QTest::addRow("a monitor for %s", target)
                 << operatorWithMonitorsFiles() << std::string(target) << AlertFate::Kept << "";
@@ -115,14 +113,23 @@ private Q_SLOTS:
         }
     }
 
+    void alertWaitsForTheSecretOfItsReceiver_data()
+    {
+        QTest::addColumn<std::string>("target");
+        QTest::addColumn<std::string>("integration");
+        QTest::newRow("an address") << std::string("compose")
+                                    << std::string("webhook_configs: [{url: 'https://a.example/b'}]");
+        for (const exports::ExportTarget& target : exports::exportTargets())
+            QTest::addRow("a key for %s", std::string(target.name).c_str())
+                << std::string(target.name) << std::string("pagerduty_configs: [{routing_key: Kq7Zt2Lm9Xx2}]");
+    }
     void alertWaitsForTheSecretOfItsReceiver()
     {
-        const auto files = cranePair("static_configs: [{targets: ['crane.example:80']}]", "up == 0");
-        for (const exports::ExportTarget& target : exports::exportTargets()) {
-            const auto verdict = exportFiles(files, std::string(target.name)).value().alertVerdicts.alerts.at(0);
-            QVERIFY2(verdict.fate == AlertFate::Waiting && verdict.reason.contains("crew-routing_key"),
-                verdict.reason.c_str());
-        }
+        QFETCH(const std::string, target);
+        QFETCH(const std::string, integration);
+        const auto files = cranePair("static_configs: [{targets: ['crane.example:80']}]", "up == 0", integration);
+        const auto verdict = exportFiles(files, target).value().alertVerdicts.alerts.at(0);
+        QVERIFY2(verdict.fate == AlertFate::Waiting && verdict.reason.contains("crew"), verdict.reason.c_str());
     }
 
     void keepsRouteOfAlertThatOnlyLooksLikeHeartbeat_data()
