@@ -60,7 +60,7 @@ halab_module(labs/drill PCH pch_labs DEPENDS halab::cluster COLD .*)
 halab_module(labs/lab PCH pch_labs DEPENDS halab::drill halab::classroom
     HOT checks/judge evidence/event_log evidence/evidence live/session_view predicates/in_use predicates/per_node
         runner/runner_attempts runner/runner_view
-    COLD demo/ loading/ pilot/ recording/recording_summary recording/regrader words/step_story)
+    COLD demo/ loading/ pilot/ recording/recording_summary recording/regrader words/step_timeline)
 halab_module(labs/share PCH pch_labs DEPENDS halab::lab COLD .*)
 
 halab_module(deployments/routetest PCH pch_labs DEPENDS halab::tracking COLD .*)

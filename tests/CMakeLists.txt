@@ -35,13 +35,13 @@ halab_tests(files DEPENDS halab::prometheus halab::alertmanager) # counts what i
 halab_tests(labs/tracking PCH pch_lab_tests DEPENDS test_engine)
 halab_tests(labs/explain PCH pch_lab_tests DEPENDS test_engine)
 halab_tests(labs/lab SPLIT PCH pch_lab_tests DEPENDS test_engine)
-foreach(module export rootcause)
+foreach(module export verdict)
     halab_tests(deployments/${module} SPLIT PCH pch_lab_tests DEPENDS test_engine)
 endforeach()
 foreach(module labs/drill labs/share)
     halab_tests(${module} PCH pch_lab_tests DEPENDS test_engine)
 endforeach()
-foreach(module routetest deploy lint convert export_trial observe)
+foreach(module routetest deploy lint convert observe)
     halab_tests(deployments/${module} PCH pch_lab_tests DEPENDS test_engine)
 endforeach()
 halab_tests(app SPLIT GUI PCH pch_window_tests BATCH_SIZE 32 DEPENDS halab_app test_engine)
@@ -95,13 +95,13 @@ halab_verify_tiers()
 set_tests_properties(web.labs web.page app.every_state app.window_size app.lesson app.exercises app.loopback lab.any_way
     lab.omitted_steps oracle.config_keys_0.33 oracle.remote_write oracle.mixed_four oracle.running_pair
     oracle.running_pair_0.28 oracle.running_pair_0.33 oracle.try_commands installed.nonsense
-    installed.interrupted_writes pairing.rollout_run pairing.secret_audience rootcause.design_sweep rootcause.drill_shortcuts
+    installed.interrupted_writes pairing.rollout_run pairing.secret_audience verdict.design_sweep verdict.drill_shortcuts
     scripts.manual lab.on_call lab.true_sentences app.drafts app.class_labs terminal.real_terminal web.links web.reload
     PROPERTIES COST 100)
 set_tests_properties(app.class app.course_day app.time export.debian_runs lab.any_way_loopback oracle.config_keys
     oracle.config_keys_0.28 oracle.discovery oracle.discovery_files oracle.explain oracle.explain_0.28 oracle.explain_0.33
     oracle.prometheus_pair oracle.real_programs app.exercises.quick app.exercises.quick2 app.lesson.quick lab.every_lab
-    lab.other_timings export.exports export.secret_outputs rootcause.drill_fidelity
+    lab.other_timings export.exports export.secret_outputs verdict.drill_fidelity
     PROPERTIES COST 50)
 
 # Runs PromQL test scripts: anybody's, and as the tests promql.scripts and promql.scripts_3 our own.

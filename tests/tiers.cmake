@@ -25,18 +25,18 @@ halab_exclude_from_quick_tier(slow
     app.story app.time app.translated_window app.trial app.unsaved_work app.variation_view app.watching app.window_size
     app.evidence app.lesson_layout app.picture_truth app.picture_rules app.designer app.step_stage app.demo app.drawing app.moment_hold
     app.menus app.takeaway lab.main_path
-    app.reload app.calm_view app.window_memory app.talk app.talk_room app.four_uses export_trial.renaming
-    rootcause.verdict_properties rootcause.address_changes rootcause.drill_targets lab.weak_spots
-    pairing.check_agrees pairing.secret_audience drill.one_verdict rootcause.design_sweep
-    rootcause.drill_shortcuts
-    rootcause.drill_fidelity rootcause.drill_mutants export.export_meaning export_trial.export_trial
+    app.reload app.calm_view app.window_memory app.talk app.talk_room app.four_uses verdict.renaming
+    verdict.verdict_properties verdict.address_changes verdict.drill_targets lab.weak_spots
+    pairing.check_agrees pairing.secret_audience drill.one_verdict verdict.design_sweep
+    verdict.drill_shortcuts
+    verdict.drill_fidelity verdict.drill_mutants export.export_meaning verdict.export_trial
     export.secret_outputs lint.unreadable installed.nonsense installed.programs
     lab.on_call lab.incident_verdict lab.incident_durations
     app.on_call terminal.on_call lab.old_progress lab.other_timings lab.variation
     lab.any_way lab.any_way_loopback lab.built_pairs lab.busy_machine lab.debrief lab.every_command
     lab.every_lab_loopback lab.forks lab.idle_student lab.near_misses lab.omitted_steps lab.recording lab.same_seed
     app.diagnosis_help lab.present_state lab.undo lab.drawing lab.design_forms convert.design_routing app.side_panel app.pair_page app.lesson_help app.design_drafts app.drafts app.first_demo installed.foreign_files installed.interrupted_writes
-    lab.card_address lab.demonstrations lab.own_pace lab.own_work lab.repair_mutants lab.step_story lab.stop_points lab.true_sentences lab.wrong_ways terminal.whole_course)
+    lab.card_address lab.demonstrations lab.own_pace lab.own_work lab.repair_mutants lab.step_timeline lab.stop_points lab.true_sentences lab.wrong_ways terminal.whole_course)
 
 # These limit the processor time for large inputs. The quick tier also runs with sanitizers, which multiply that time.
 halab_exclude_from_quick_tier(slow app.expression_heavy app.large_answers)
@@ -50,7 +50,7 @@ halab_exclude_from_quick_tier(extended
     app.links app.linted app.looks app.manual app.new_lab app.notifications app.one_count app.opening app.outputs app.pack
     app.page_tree app.panes app.past app.platform app.presentation app.progress_file app.scrape_cost
     app.scripts app.scripts_on_paper app.sequence app.serve app.small_screen app.spread app.spread_theory
-    app.state_history app.step_story_view app.time_line app.touch app.view_history app.zips convert.draw_command
+    app.state_history app.step_timeline_view app.time_controls app.touch app.view_history app.zips convert.draw_command
     convert.kept_faults convert.placement deploy.command_line deploy.saved_files drill.drill drill.drill_command
     explain.random_faults explain.surprises export.export_again export.export_command export.export_losses
     export.export_practice export.export_releases export.export_runbook export.exports files.many_keys host.https
@@ -58,7 +58,7 @@ halab_exclude_from_quick_tier(extended
     host.tls host.web_config lab.advice lab.again lab.clusters lab.held_alerts lab.journal lab.lab_bundle lab.lab_files
     lab.labs lab.like_originals lab.notification_kinds lab.readable lab.still_true lab.think_first lint.apart
     lint.scraps observe.twin pairing.properties pairing.rollout_run pairing.verdict
-    prometheus.storage_life rootcause.causes scripts.compare_builds scripts.systems share.links
+    prometheus.storage_life verdict.causes scripts.compare_builds scripts.systems share.links
     terminal.lesson tsdb.wal_faults tsdb.wal_log
     app.demo.quick export.export_meaning.quick installed.foreign_files.quick installed.programs.quick)
 
@@ -74,7 +74,7 @@ halab_quick_subset(base workbook everyPartIsXml encodesCells sheetNamesAreValidA
 halab_quick_subset(drill drill detectsFlaw:none reportsOneFindingPerCause)
 halab_quick_subset(export export_meaning writesPlatformSettings listsWhatItCannotCarryOver usesNameAndNamespace)
 halab_quick_subset(export exports exportsEveryLabToEveryTarget:lose-one-prometheus omitsSecrets)
-halab_quick_subset(export_trial export_trial cancelledTrialIsNotGreen)
+halab_quick_subset(verdict export_trial cancelledTrialIsNotGreen)
 halab_quick_subset(host loopback aTakenPortMovesTheHost publishedPortsAreOnTheMachine twoWorldsDoNotMeet
     eachHostCallsFromItsOwnAddress aHalfClosedClientGetsItsAnswer nothingIsLeftBehind)
 halab_quick_subset(installed foreign_files preservesUsersWork)
@@ -84,7 +84,7 @@ halab_quick_subset(lab on_call playsTheCauseOfTheManual)
 halab_quick_subset(lab near_misses nearMissesDoNotPass:silence-sync nearMissesDoNotPass:lose-one-prometheus)
 halab_quick_subset(prometheus api_vector whatLaterReleasesAnswer writesValuesAsTheRealOne)
 halab_quick_subset(promql series_vector notation endlessRepetitionsAreRefused)
-halab_quick_subset(rootcause causes diagnosesReplicaLabelAcrossTwoAlertmanagers marksInsufficientRepairAsNotWorking)
+halab_quick_subset(verdict causes diagnosesReplicaLabelAcrossTwoAlertmanagers marksInsufficientRepairAsNotWorking)
 halab_quick_subset(share links opensVersion1Links randomLinksRoundTrip)
 halab_quick_subset(terminal whole_course typedCommandsEarnAllPoints:silence-sync
     typedCommandsEarnAllPoints:lose-one-prometheus)

@@ -9,7 +9,7 @@
 #include "common/demo/demo_player.h"
 #include "common/demo/scene_card.h"
 #include "common/lab_time.h"
-#include "common/node_state/story_part.h"
+#include "common/node_state/timeline_part.h"
 #include "common/plain_text.h"
 #include "common/terminal.h"
 #include "lab/runner/runner.h"
@@ -111,10 +111,10 @@ void DemoFormatter::addChart(const PlayedScene& played, std::vector<std::string>
         addText(sanitizeLine(line), plainColour, out);
 }
 
-void DemoFormatter::addStory(const PlayedScene& played, std::vector<std::string>& out)
+void DemoFormatter::addTimeline(const PlayedScene& played, std::vector<std::string>& out)
 {
-    for (const auto& row : played.story.rows)
-        if (const auto text = describeStoryRow(row, played.snapshot->now); !text.empty())
+    for (const auto& row : played.timeline.rows)
+        if (const auto text = describeTimelineRow(row, played.snapshot->now); !text.empty())
             addText(sanitizeLine("│ " + text), plainColour, out);
 }
 
@@ -147,7 +147,7 @@ void DemoFormatter::addSubject(const PlayedScene& played, std::vector<std::strin
     case Chart:
         return addChart(played, out);
     case Story:
-        return addStory(played, out);
+        return addTimeline(played, out);
     case File:
         return addFile(scene, out);
     case Trials:

@@ -32,7 +32,7 @@ private:
     void addCluster(const PlayedScene& played, std::vector<std::string>& out);
     void addChart(const PlayedScene& played, std::vector<std::string>& out);
     void addSubject(const PlayedScene& played, std::vector<std::string>& out);
-    void addStory(const PlayedScene& played, std::vector<std::string>& out);
+    void addTimeline(const PlayedScene& played, std::vector<std::string>& out);
     void addFile(const lab::Scene& scene, std::vector<std::string>& out) const;
     std::string colourize(const QString& text, const char* colour) const;
     static Columns arrangeCards(const PlayedScene& played);

@@ -136,7 +136,7 @@ Result<std::string> writeGeneratedCluster(
 }
 
 Result<convert::ClusterFiles> readAsCluster(
-    const std::vector<std::string>& paths, const DeploymentFileOptions& options, convert::StandInNaming naming)
+    const std::vector<std::string>& paths, const DeploymentFileOptions& options, convert::MockNaming naming)
 {
     for (const auto& path : paths)
         if (!isReadablePath(path))
@@ -177,7 +177,7 @@ Result<std::string> openAsCluster(
         return fail(ErrorKind::InvalidInput, "name a file or a folder");
     if (const auto lab = paths.size() == 1 ? findLab(paths.front()) : fail(ErrorKind::NotFound, {}); lab)
         return *lab;
-    auto cluster = readAsCluster(paths, options, convert::StandInNaming::ByReceiver);
+    auto cluster = readAsCluster(paths, options, convert::MockNaming::ByReceiver);
     HALAB_TRY(cluster);
     auto folder = writeGeneratedCluster(
         *cluster, clusterTitleForPaths(paths), clusterKeyForPaths(paths) + options.deploymentName);

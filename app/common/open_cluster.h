@@ -14,11 +14,11 @@ namespace halab::app {
 
 /// Reads the deployment in `paths`, and converts it to the files of a lab. Writes nothing.
 Result<convert::ClusterFiles> readAsCluster(const std::vector<std::string>& paths, const DeploymentFileOptions& options,
-    convert::StandInNaming naming = convert::StandInNaming::ByService);
+    convert::MockNaming naming = convert::MockNaming::ByService);
 
 /// Returns a lab folder for `paths`: the lab itself if they name one, otherwise a folder generated in the user's data
 /// folder. The same paths give the same folder, and the input files are never changed. `notes` receives what was
-/// omitted or replaced by stand-ins. Errors name the user's file and line.
+/// omitted or replaced by mocks. Errors name the user's file and line.
 Result<std::string> openAsCluster(const std::vector<std::string>& paths, convert::ClusterNotes* notes = nullptr,
     const DeploymentFileOptions& options = {});
 

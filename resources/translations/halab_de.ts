@@ -24971,7 +24971,7 @@ Zum Ansehen klicken</translation>
     </message>
 </context>
 <context>
-    <name>halab::app::StepStoryPanel</name>
+    <name>halab::app::StepTimelinePanel</name>
     <message>
         <source>main events only · scroll left for earlier steps</source>
         <translation>nur das Wichtige · nach links scrollen für frühere Schritte</translation>
@@ -24998,7 +24998,7 @@ Zum Ansehen klicken</translation>
     </message>
 </context>
 <context>
-    <name>halab::app::StepStoryView</name>
+    <name>halab::app::StepTimelineView</name>
     <message>
         <source>The timeline of this step, with one row for each node</source>
         <translation>Die Zeitleiste dieses Schritts, mit einer Zeile für jeden Knoten</translation>
@@ -25551,7 +25551,7 @@ Zum Ansehen klicken</translation>
     </message>
 </context>
 <context>
-    <name>halab::app::TimeLine</name>
+    <name>halab::app::TimeControls</name>
     <message>
         <source>Back to live</source>
         <translation>Zurück zu live</translation>

@@ -24971,7 +24971,7 @@ Cliquez pour revoir</translation>
     </message>
 </context>
 <context>
-    <name>halab::app::StepStoryPanel</name>
+    <name>halab::app::StepTimelinePanel</name>
     <message>
         <source>main events only · scroll left for earlier steps</source>
         <translation>seulement l&apos;essentiel · défilez à gauche pour les étapes passées</translation>
@@ -24998,7 +24998,7 @@ Cliquez pour revoir</translation>
     </message>
 </context>
 <context>
-    <name>halab::app::StepStoryView</name>
+    <name>halab::app::StepTimelineView</name>
     <message>
         <source>The timeline of this step, with one row for each node</source>
         <translation>La chronologie de cette étape, avec une ligne par nœud</translation>
@@ -25551,7 +25551,7 @@ Cliquez pour revoir</translation>
     </message>
 </context>
 <context>
-    <name>halab::app::TimeLine</name>
+    <name>halab::app::TimeControls</name>
     <message>
         <source>Back to live</source>
         <translation>Retour au direct</translation>

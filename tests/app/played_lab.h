@@ -7,7 +7,7 @@
 #include "host/world.h"
 #include "lab/runner/runner.h"
 #include "lab/session.h"
-#include "lab/words/story_block.h"
+#include "lab/words/timeline_block.h"
 
 #include <QTest>
 
@@ -39,7 +39,8 @@ inline void playLab(const QString& name,
                 events.push_back(event);
                 hasKeyEvent = hasKeyEvent ||
                     (onKeyEvent &&
-                        (lab::storyKindOf(event) || event.kind == kind::nflogMerged || event.kind == kind::stepPassed));
+                        (lab::timelineKindOf(event) || event.kind == kind::nflogMerged ||
+                            event.kind == kind::stepPassed));
             },
         .part = part});
     QVERIFY2(opened.has_value(), opened ? "" : opened.error().toString().c_str());

@@ -25,7 +25,7 @@ const std::vector<ModuleLayers>& layeredModules()
             {{"kit"}, {"session"}, {"views"}, {"inspector", "learn"}, {"workspace"}, {"teach", "operate"}, {"shell"}}},
         {"app/gui/kit/", "gui/kit/", {{"theme", "charts"}, {"platform"}, {"widgets"}}},
         {"app/gui/views/", "gui/views/",
-            {{"topology", "timeline", "events", "accessibility", "manual"}, {"lanes"}, {"story", "sequence"},
+            {{"topology", "time_controls", "events", "accessibility", "manual"}, {"lanes"}, {"story", "sequence"},
                 {"evidence"}}},
         {"app/gui/inspector/", "gui/inspector/",
             {{"pages", "expression"}, {"configuration", "query"}, {"figures"}, {"panel"}}},

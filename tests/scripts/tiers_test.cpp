@@ -58,7 +58,7 @@ private Q_SLOTS:
         // These modules have no test program of their own, because they need the fixtures of the module that mainly
         // uses them. Each maps to a test that covers it.
         const QMap<QString, QString> sharedTests{{"exercise", "lab.exercise_format"}, {"settings", "deploy.setup"},
-            {"cluster", "lab.faults"}, {"verdict", "rootcause.causes.quick"}};
+            {"cluster", "lab.faults"}, {"verdict", "verdict.causes.quick"}};
         const auto tests = selectedBy("");
         for (const auto& name : modules)
             QVERIFY2(targets.contains("test_" + name) || tests.contains(sharedTests.value(name)), qPrintable(name));

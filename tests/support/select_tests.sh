@@ -4,7 +4,7 @@
 subset_tests='[.]quick[0-9]*$' # each repeats some functions of a class outside the quick tier
 # Without --thorough, --all leaves these out: sweeps whose smallest sample is still slow, and the middle releases.
 thorough_tests='^(app[.](window_memory|step_stage|talk|every_state)|lab[.]true_sentences|installed[.]nonsense|web[.]labs'
-thorough_tests+='|rootcause[.](design_sweep|drill_shortcuts|verdict_properties)|oracle[.].*_(0[.]28|2[.]53))$'
+thorough_tests+='|verdict[.](design_sweep|drill_shortcuts|verdict_properties)|oracle[.].*_(0[.]28|2[.]53))$'
 
 # parse_test_arguments ARGUMENT...: sets `preset`, `thorough`, `ctest_arguments` and `tier`: quick, all or selection.
 parse_test_arguments() {

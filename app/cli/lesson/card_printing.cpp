@@ -2,7 +2,7 @@
 
 #include "base/i18n.h"
 #include "cli/lesson/lesson_page.h"
-#include "common/node_state/story_part.h"
+#include "common/node_state/timeline_part.h"
 
 namespace halab::app {
 
@@ -16,7 +16,7 @@ void printCard(LessonPage& page, const TakeawayCard& card)
         const auto result = describeCardResult(run);
         page.text(result.empty() ? run.title : formatText(I18n::tr("%1: %2"), {run.title, result}), Tone::Plain, "  ");
         for (const auto& row : run.rows)
-            if (const auto line = describeStoryRow(row, run.to); !line.empty())
+            if (const auto line = describeTimelineRow(row, run.to); !line.empty())
                 page.text(line, Tone::Dim, "    ");
     }
     for (const auto& line : card.changedLines) {

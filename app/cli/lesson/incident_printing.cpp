@@ -3,9 +3,9 @@
 #include "base/i18n.h"
 #include "cli/cluster_text.h"
 #include "common/node_state/state_history.h"
-#include "common/node_state/story_part.h"
+#include "common/node_state/timeline_part.h"
 #include "lab/pilot/variation_run.h"
-#include "lab/words/step_story.h"
+#include "lab/words/step_timeline.h"
 
 namespace halab::app {
 
@@ -23,13 +23,13 @@ void printIncidentReplay(LessonPage& page, const lab::Exercise& exercise)
     page.gap();
     page.rows(drawCluster(end, states.at(end, replay->diagram), page.columns(), page.hasColour()));
     page.gap();
-    lab::StoryBuilder story;
+    lab::StepTimelineBuilder timeline;
     for (const auto& event : replay->events)
-        story.onEvent(event);
-    for (const auto& row :
-        story.rows(nodesInOrder(end), {.from = replay->frames.front()->now, .to = end.now}, end.now, replay->diagram)) {
+        timeline.onEvent(event);
+    for (const auto& row : timeline.rows(
+             nodesInOrder(end), {.from = replay->frames.front()->now, .to = end.now}, end.now, replay->diagram)) {
 
-        if (const auto text = describeStoryRow(row, end.now); !text.empty())
+        if (const auto text = describeTimelineRow(row, end.now); !text.empty())
             page.response("  " + text);
     }
 }

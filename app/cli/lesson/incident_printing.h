@@ -9,7 +9,7 @@
 
 namespace halab::app {
 
-/// Simulates the incident again without hiding anything, and prints its cluster and its story.
+/// Simulates the incident again without hiding anything, and prints its cluster and its timeline.
 void printIncidentReplay(LessonPage& page, const lab::Exercise& exercise);
 void printIncidentChoices(LessonPage& page, const lab::IncidentView& incident);
 /// Prints the tiles with numbers that count from 1 through all levels.

@@ -61,7 +61,7 @@ LessonScreen::LessonScreen(
 
 void LessonScreen::onEvent(const Event& event)
 {
-    m_story.onEvent(event);
+    m_timeline.onEvent(event);
     if (event.kind == kind::nodeStarted)
         m_run.startingNodes.insert(event.node);
     if (event.kind == kind::nodeReady)
@@ -80,7 +80,7 @@ void LessonScreen::onRunOpening()
     m_navigation = {};
     m_step.reset();
     m_run = {};
-    m_story.clear();
+    m_timeline.clear();
 }
 
 void LessonScreen::update(const lab::Snapshot& snapshot)
@@ -324,7 +324,7 @@ void LessonScreen::printResult(const lab::Snapshot& snapshot)
         m_printReplay();
     m_page.gap();
     m_page.markdown(guide.finishText);
-    if (const auto card = makeTakeawayCard(m_story, snapshot); card && !guide.incident) // its debrief tells the same
+    if (const auto card = makeTakeawayCard(m_timeline, snapshot); card && !guide.incident) // its debrief tells the same
         printCard(m_page, *card);
     m_page.gap();
     if (const auto score = describeScore(guide); !score.isEmpty())

@@ -8,7 +8,7 @@
 #include "common/guide/guide_navigation.h"
 #include "common/node_state/topology_state.h"
 #include "exercise/snapshot.h"
-#include "lab/words/step_story.h"
+#include "lab/words/step_timeline.h"
 
 #include <functional>
 #include <map>
@@ -40,7 +40,7 @@ public:
 
     const GuideNavigation& navigation() const { return m_navigation; }
     /// Returns true once the result of the whole exercise is on the screen.
-    const lab::StoryBuilder& story() const { return m_story; }
+    const lab::StepTimelineBuilder& timeline() const { return m_timeline; }
     bool hasShownResult() const { return m_run.hasShownResult; }
     void setShowsRoutineEvents(bool isOn) { m_showsRoutineEvents = isOn; }
 
@@ -90,7 +90,7 @@ private:
     GuideNavigation m_navigation;
     std::optional<StepPrinter> m_step;
     PrintedRun m_run;
-    lab::StoryBuilder m_story; ///< For the card at the end of the lab.
+    lab::StepTimelineBuilder m_timeline; ///< For the card at the end of the lab.
     bool m_showsRoutineEvents = false;
 };
 

@@ -266,7 +266,7 @@ void TerminalLesson::update()
     if (!m_progressId.isEmpty() && snapshot.guide.ready && !snapshot.guide.isCluster)
         if (m_progress.record(m_progressId, snapshot, m_hasStartedOver) && snapshot.guide.finished &&
             !snapshot.guide.incident)
-            if (const auto card = makeTakeawayCard(m_screen.story(), snapshot))
+            if (const auto card = makeTakeawayCard(m_screen.timeline(), snapshot))
                 saveCard(m_progressId, *card, snapshot.guide);
 }
 

@@ -5,7 +5,7 @@
 #include "base/flags.h"
 #include "base/shell_quote.h"
 #include "cli/lab_play.h"
-#include "cluster/design/stand_ins.h"
+#include "cluster/design/mocks.h"
 #include "cluster/picture/svg.h"
 #include "common/command_line.h"
 #include "common/data_folder.h"
@@ -44,7 +44,7 @@ Result<DrawnLab> loadLabOrDeployment(const std::vector<std::string>& paths, cons
         auto exercise = lab::loadExercise(makeMachineHost()->host().disk(), *folder);
         HALAB_TRY(exercise);
         if (exercise->isCluster())
-            exercise->nodes = lab::withStandIns(std::move(exercise->nodes), exercise->site);
+            exercise->nodes = lab::withMocks(std::move(exercise->nodes), exercise->site);
         return DrawnLab{.exercise = std::move(*exercise)};
     }
     const auto cluster = readAsCluster(paths, fileOptions);

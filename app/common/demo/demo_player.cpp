@@ -67,7 +67,7 @@ void DemoPlayer::deliverScenes()
     const auto events = std::exchange(m_events, {});
     m_history.add(events);
     for (const auto& event : events)
-        m_story.onEvent(event);
+        m_timeline.onEvent(event);
     if (m_callbacks.onEvents)
         m_callbacks.onEvents(events);
     for (const auto& scene : *snapshot->scenes) {
@@ -81,7 +81,7 @@ void DemoPlayer::deliverScenes()
         }
         if (scene.subject != lab::SceneSubject::File || !scene.lines.empty())
             m_shownNoteKeys.insert(scene.noteKeys.begin(), scene.noteKeys.end());
-        auto played = makePlayedScene(scene, snapshot, m_history, m_story);
+        auto played = makePlayedScene(scene, snapshot, m_history, m_timeline);
         if (scene.subject == lab::SceneSubject::Chart)
             fetchChart(played);
         m_callbacks.onScene(played);

@@ -50,7 +50,7 @@ private:
     Callbacks m_callbacks;
     std::vector<Event> m_events; ///< The events that m_history does not have yet.
     StateHistory m_history;
-    lab::StoryBuilder m_story;
+    lab::StepTimelineBuilder m_timeline;
     std::set<std::string> m_shownNoteKeys; ///< Of the scenes that had something to show.
     lab::LessonController m_controller{*this}; ///< After m_events, to which its lab writes until it is destroyed.
     Status m_openStatus;

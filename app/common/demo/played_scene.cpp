@@ -61,8 +61,8 @@ AlertDetail chooseAlertDetail(const lab::Scene& scene, const TopologyState& stat
 
 } // namespace
 
-PlayedScene makePlayedScene(
-    lab::Scene scene, const lab::SnapshotPtr& present, const StateHistory& history, const lab::StoryBuilder& story)
+PlayedScene makePlayedScene(lab::Scene scene, const lab::SnapshotPtr& present, const StateHistory& history,
+    const lab::StepTimelineBuilder& timeline)
 {
     PlayedScene out{.scene = std::move(scene)};
     out.snapshot = snapshotOfScene(out.scene, present);
@@ -80,7 +80,7 @@ PlayedScene makePlayedScene(
     if (out.scene.moment && focus.pointedParts.empty())
         out.state.highlightedNodes = snapshot.guide.steps.at(std::size_t(out.scene.moment->step)).highlightedNodes;
     if (out.scene.subject == lab::SceneSubject::Story)
-        out.story = selectSceneStory(out.scene, snapshot, story);
+        out.timeline = selectSceneTimeline(out.scene, snapshot, timeline);
     if (out.scene.subject == lab::SceneSubject::Chart) {
         const bool isAboutStep = out.state.parts.evidence == lab::StepEvidence::Charts;
         out.chart.query = focus.range.count() > 0

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "common/demo/chart_query.h"
-#include "common/demo/scene_story.h"
+#include "common/demo/scene_timeline.h"
 #include "common/node_state/state_history.h"
 
 namespace halab::app {
@@ -12,12 +12,12 @@ struct PlayedScene {
     lab::SnapshotPtr snapshot = {};
     TopologyState state = {};
     ChartResponse chart = {}; ///< For a scene that shows a chart. Its query is set before the response has come.
-    SceneStory story = {}; ///< For a scene that shows the story.
+    SceneTimeline timeline = {}; ///< For a scene that shows the timeline.
 };
 
 /// Returns `scene` with the state of the nodes at its own moment, or else at the time of `present`.
-PlayedScene makePlayedScene(
-    lab::Scene scene, const lab::SnapshotPtr& present, const StateHistory& history, const lab::StoryBuilder& story);
+PlayedScene makePlayedScene(lab::Scene scene, const lab::SnapshotPtr& present, const StateHistory& history,
+    const lab::StepTimelineBuilder& timeline);
 
 /// Returns the list that a scene shows: its lessons, or the trials of its step. Only a failed trial has a finding.
 std::vector<lab::TrialView> listEntriesOf(const PlayedScene& played);

@@ -29,7 +29,7 @@ Time timeOfCardJson(const QJsonValue& value)
     return value.isDouble() ? Time(std::chrono::milliseconds(value.toInteger())) : zeroTime;
 }
 
-QJsonObject toCardJson(const lab::StoryBlock& block)
+QJsonObject toCardJson(const lab::TimelineBlock& block)
 {
     const auto kind = std::ranges::find(cardBlockKinds(), block.kind, [](const auto& entry) { return entry.first; });
     return {{"kind", toCardJson(std::string(kind->second))}, {"from", toCardJson(block.from)},
@@ -38,9 +38,9 @@ QJsonObject toCardJson(const lab::StoryBlock& block)
         {"command", block.isCommand}};
 }
 
-lab::StoryRow rowOfCardJson(const QJsonValue& value, EventId& lastId)
+lab::TimelineRow rowOfCardJson(const QJsonValue& value, EventId& lastId)
 {
-    lab::StoryRow row{.node = textOfCardJson(value["node"]), .peer = textOfCardJson(value["peer"]), .blocks = {}};
+    lab::TimelineRow row{.node = textOfCardJson(value["node"]), .peer = textOfCardJson(value["peer"]), .blocks = {}};
     for (const QJsonValue block : value["blocks"].toArray()) {
         const auto name = textOfCardJson(block["kind"]);
         const auto kind = std::ranges::find(cardBlockKinds(), name, [](const auto& entry) { return entry.second; });

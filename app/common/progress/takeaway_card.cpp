@@ -4,7 +4,7 @@
 #include "base/i18n.h"
 #include "base/text.h"
 #include "cluster/picture/columns.h"
-#include "common/node_state/story_part.h"
+#include "common/node_state/timeline_part.h"
 #include "lab/words/incident_words.h"
 
 #include <algorithm>
@@ -13,30 +13,30 @@ namespace halab::app {
 
 namespace {
 
-using CardBlockKind = lab::StoryBlock::Kind;
+using CardBlockKind = lab::TimelineBlock::Kind;
 
 constexpr Duration cardLeadTime = std::chrono::milliseconds{500};
 
 /// Returns true if something has happened in `row` since `from`. An Alertmanager or a receiver always has a row,
 /// because its silence is a result, too.
-bool belongsOnCard(const lab::StoryRow& row, Time from, const lab::Snapshot& snapshot)
+bool belongsOnCard(const lab::TimelineRow& row, Time from, const lab::Snapshot& snapshot)
 {
     const auto* node = row.peer.empty() ? snapshot.node(row.node) : nullptr;
     if (node == nullptr || node->kind == lab::NodeKind::Prometheus)
         return !row.blocks.empty();
     if (actsAsScrapeTarget(snapshot, *node))
-        return std::ranges::any_of(row.blocks, [&](const lab::StoryBlock& block) { return block.from >= from; });
+        return std::ranges::any_of(row.blocks, [&](const lab::TimelineBlock& block) { return block.from >= from; });
     return node->kind == lab::NodeKind::Alertmanager || node->kind == lab::NodeKind::Receiver;
 }
 
 /// Returns the rows of `period`, without the notifications from before `since`.
-TakeawayCard::Run makeCardRun(const lab::StoryBuilder& story, const lab::StoryPeriod& period, Time since,
+TakeawayCard::Run makeCardRun(const lab::StepTimelineBuilder& timeline, const lab::TimelinePeriod& period, Time since,
     const lab::StepView& step, const lab::Snapshot& snapshot)
 {
     TakeawayCard::Run out{
         .title = {}, .notificationCount = {}, .labStart = snapshot.startedAt, .from = period.from, .to = period.to};
-    for (auto row : story.rows(nodesInOrder(snapshot), period, period.to)) {
-        std::erase_if(row.blocks, [&](const lab::StoryBlock& block) {
+    for (auto row : timeline.rows(nodesInOrder(snapshot), period, period.to)) {
+        std::erase_if(row.blocks, [&](const lab::TimelineBlock& block) {
             const bool isEarlierNotification = block.kind == CardBlockKind::Received && block.from < since;
             return isEarlierNotification || isOffTopic(block, step.topologyOptions) ||
                 !std::ranges::contains(cardBlockKinds(), block.kind, [](const auto& entry) { return entry.first; });
@@ -47,16 +47,16 @@ TakeawayCard::Run makeCardRun(const lab::StoryBuilder& story, const lab::StoryPe
     return out;
 }
 
-TakeawayCard::Run makeStepRun(const lab::StoryBuilder& story, const lab::StoryBuilder::Step& times,
+TakeawayCard::Run makeStepRun(const lab::StepTimelineBuilder& timeline, const lab::StepTimelineBuilder::Step& times,
     const lab::StepView& step, const lab::Snapshot& snapshot)
 {
     const Time since = isZero(step.countsFrom) ? times.from : step.countsFrom;
     const Time until = std::max(since, step.outcome ? step.outcome->snapshot->now : times.passedAt);
-    Time from = story.period(since, until, until).from; // may leave out what came before a long pause
-    for (const auto& block : story.blocks(since, until))
+    Time from = timeline.period(since, until, until).from; // may leave out what came before a long pause
+    for (const auto& block : timeline.blocks(since, until))
         if (block.from >= since && !lab::isTick(block.kind))
             from = std::min(from, block.from - cardLeadTime);
-    auto out = makeCardRun(story, {.from = from, .to = until}, since, step, snapshot);
+    auto out = makeCardRun(timeline, {.from = from, .to = until}, since, step, snapshot);
     if (!step.topologyOptions.phone)
         return out;
     out.notificationCount = 0;
@@ -68,7 +68,7 @@ TakeawayCard::Run makeStepRun(const lab::StoryBuilder& story, const lab::StoryBu
 
 std::optional<TakeawayCard> makeIncidentCard(const lab::IncidentReport& report, const lab::Snapshot& snapshot)
 {
-    if (!report.story || !report.latestTry || report.outcome == lab::IncidentReport::Outcome::GivenUp)
+    if (!report.timeline || !report.latestTry || report.outcome == lab::IncidentReport::Outcome::GivenUp)
         return std::nullopt;
     TakeawayCard out{.labTitle = snapshot.guide.title,
         .sentence = joined(report.faults, ". ", &lab::IncidentFault::title) + '.',
@@ -79,11 +79,12 @@ std::optional<TakeawayCard> makeIncidentCard(const lab::IncidentReport& report, 
         {std::pair{I18n::tr("Before"), report.firstOutage}, {I18n::tr("After your repair"), *report.latestTry}}) {
         const auto length =
             std::max(outage.length, outage.messages.empty() ? Duration() : outage.messages.back().after);
-        const lab::StoryPeriod period{.from = outage.start - cardLeadTime, .to = outage.start + length + cardLeadTime};
+        const lab::TimelinePeriod period{
+            .from = outage.start - cardLeadTime, .to = outage.start + length + cardLeadTime};
         auto& run = out.runs.emplace_back(
-            makeCardRun(*report.story, period, outage.start, snapshot.guide.steps.front(), snapshot));
+            makeCardRun(*report.timeline, period, outage.start, snapshot.guide.steps.front(), snapshot));
         std::erase_if(
-            run.rows, [&](const lab::StoryRow& row) { return row.blocks.empty() && row.node != outage.pager; });
+            run.rows, [&](const lab::TimelineRow& row) { return row.blocks.empty() && row.node != outage.pager; });
         run.title = formatText(I18n::tr("%1: %2"), {title, lab::describePageCount(outage)});
     }
     return out;
@@ -91,9 +92,9 @@ std::optional<TakeawayCard> makeIncidentCard(const lab::IncidentReport& report, 
 
 } // namespace
 
-const std::vector<std::pair<lab::StoryBlock::Kind, std::string_view>>& cardBlockKinds()
+const std::vector<std::pair<lab::TimelineBlock::Kind, std::string_view>>& cardBlockKinds()
 {
-    using enum lab::StoryBlock::Kind;
+    using enum lab::TimelineBlock::Kind;
     static const std::vector<std::pair<CardBlockKind, std::string_view>> kinds{{Stopped, "stopped"}, {Killed, "killed"},
         {Paused, "paused"}, {Started, "started"}, {Link, "link"}, {TargetDown, "target down"}, {Pending, "pending"},
         {Firing, "firing"}, {Undelivered, "undelivered"}, {GroupWait, "group wait"}, {PeerWait, "peer wait"},
@@ -102,7 +103,7 @@ const std::vector<std::pair<lab::StoryBlock::Kind, std::string_view>>& cardBlock
     return kinds;
 }
 
-std::optional<TakeawayCard> makeTakeawayCard(const lab::StoryBuilder& story, const lab::Snapshot& snapshot)
+std::optional<TakeawayCard> makeTakeawayCard(const lab::StepTimelineBuilder& timeline, const lab::Snapshot& snapshot)
 {
     const auto& guide = snapshot.guide;
     if (guide.incident)
@@ -110,10 +111,10 @@ std::optional<TakeawayCard> makeTakeawayCard(const lab::StoryBuilder& story, con
     TakeawayCard out{.labTitle = guide.title, .sentence = guide.card.sentence, .description = guide.card.description};
     for (const auto& run : guide.card.runs) {
         const auto& step = guide.steps.at(std::size_t(run.step));
-        const auto times = std::ranges::find(story.steps(), step.id, &lab::StoryBuilder::Step::id);
-        if (step.state != lab::StepState::Passed || times == story.steps().end())
+        const auto times = std::ranges::find(timeline.steps(), step.id, &lab::StepTimelineBuilder::Step::id);
+        if (step.state != lab::StepState::Passed || times == timeline.steps().end())
             return std::nullopt;
-        out.runs.push_back(makeStepRun(story, *times, step, snapshot));
+        out.runs.push_back(makeStepRun(timeline, *times, step, snapshot));
         out.runs.back().title = run.title;
     }
     if (out.runs.empty())

@@ -4,7 +4,7 @@
 #include "gui/kit/widgets/text/display_text.h"
 #include "gui/session/event_text.h"
 #include "host/vocabulary.h"
-#include "lab/words/story_block.h"
+#include "lab/words/timeline_block.h"
 #include "tracking/event_fields.h"
 
 #include <map>
@@ -21,12 +21,12 @@ struct MarkStyle {
     const char* colorName = "";
 };
 
-/// Returns the style of the timeline mark for each StoryBlock::Kind that has one. Waiting periods and an Alertmanager's
-/// send attempts get no mark; only their outcomes do.
-const std::map<lab::StoryBlock::Kind, MarkStyle>& markStyles()
+/// Returns the style of the timeline mark for each TimelineBlock::Kind that has one. Waiting periods and an
+/// Alertmanager's send attempts get no mark; only their outcomes do.
+const std::map<lab::TimelineBlock::Kind, MarkStyle>& markStyles()
 {
-    using enum lab::StoryBlock::Kind;
-    static const std::map<lab::StoryBlock::Kind, MarkStyle> styles{
+    using enum lab::TimelineBlock::Kind;
+    static const std::map<lab::TimelineBlock::Kind, MarkStyle> styles{
         {Stopped, {MarkKind::Fault, Symbol::Stop}},
         {Killed, {MarkKind::Fault, Symbol::Cross, "alert"}},
         {Paused, {MarkKind::Fault, Symbol::Pause}},
@@ -64,7 +64,7 @@ std::optional<RunMark> runMarkOf(const Event& event)
             .icon = {},
             .colorName = {},
             .text = sanitizeLine(event.fieldText("step"))};
-    const auto kind = lab::storyKindOf(event);
+    const auto kind = lab::timelineKindOf(event);
     const auto found = kind ? markStyles().find(*kind) : markStyles().end();
     if (found == markStyles().end())
         return std::nullopt;

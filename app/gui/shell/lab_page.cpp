@@ -38,7 +38,7 @@
 #include "gui/shell/pause_bar.h"
 #include "gui/views/accessibility/announcer.h"
 #include "gui/views/events/events_panel.h"
-#include "gui/views/sequence/step_story_panel.h"
+#include "gui/views/sequence/step_timeline_panel.h"
 #include "gui/views/topology/topology_legend.h"
 #include "gui/views/topology/topology_view.h"
 #include "gui/workspace/panes/bottom_pane.h"
@@ -88,7 +88,7 @@ LabPage::LabPage(LabController& controller, QWidget* parent)
     , m_header(new LabHeader(controller, *rewind(), this))
     , m_cluster(new ClusterTools(controller, *m_run, m_left))
     , m_message(new MessageBar(m_run->canvas()->parentWidget()))
-    , m_story(new StepStoryPanel(this))
+    , m_timeline(new StepTimelinePanel(this))
     , m_failure(new FailurePage(m_run->canvas()))
     , m_status(new LabStatus(this))
     , m_announcer(new Announcer(this))
@@ -105,7 +105,7 @@ LabPage::LabPage(LabController& controller, QWidget* parent)
     connectLab();
     connectGuide();
     connectParts();
-    connectStory();
+    connectTimeline();
     connectIncidents();
     controller.setWaitsForReader(true);
     connect(&Theme::instance(), &Theme::changed, this, &LabPage::updateLayout);
@@ -131,8 +131,8 @@ void LabPage::buildLayout()
         [this, caption](
             const std::shared_ptr<const lab::StepOutcome>& moment, const std::shared_ptr<const TrialPicture>& copy) {
             rewind()->hold(moment, copy);
-            m_story->setHeldTime(moment ? moment->snapshot->now : zeroTime);
-            m_story->showCopy(copy.get());
+            m_timeline->setHeldTime(moment ? moment->snapshot->now : zeroTime);
+            m_timeline->showCopy(copy.get());
             caption->setBanner(moment ? lab::describeOutcome(*moment) : copy ? copy->banner : std::string());
         });
     connect(caption, &CaptionStrip::pauseAnnounced, m_announcer, &Announcer::announce);
@@ -276,19 +276,19 @@ void LabPage::connectEditing()
         });
 }
 
-/// Connects the step story (the diagram of what happened during a step) to the same updates as the guide. Clicking an
-/// event in it jumps to that event's time and node.
-void LabPage::connectStory()
+/// Connects the step timeline (the diagram of what happened during a step) to the same updates as the guide. Clicking
+/// an event in it jumps to that event's time and node.
+void LabPage::connectTimeline()
 {
     // Behind a design's routes and a step's evidence.
     bottomPane()->addPage({.id = QStringLiteral("story"),
                               .title = tr("Timeline"),
-                              .page = m_story,
-                              .tools = m_story->tools(),
+                              .page = m_timeline,
+                              .tools = m_timeline->tools(),
                               .isOverview = true},
         2);
-    connect(&m_controller, &LabController::eventsArrived, m_story, &StepStoryPanel::addEvents);
-    connect(m_guide, &GuidePanel::finishedStepShown, m_story, &StepStoryPanel::setReviewedStep);
+    connect(&m_controller, &LabController::eventsArrived, m_timeline, &StepTimelinePanel::addEvents);
+    connect(m_guide, &GuidePanel::finishedStepShown, m_timeline, &StepTimelinePanel::setReviewedStep);
     connect(m_guide, &GuidePanel::finishedStepShown, rewind(), &RewindController::setReviewedStep);
     connect(m_guide, &GuidePanel::finishedStepShown, m_momentHold, &MomentHold::setShownStep);
     // A node's buttons and pages are those of the present.
@@ -299,8 +299,8 @@ void LabPage::connectStory()
         m_calmView->showStep(step);
         updateEnding(step);
     });
-    connect(m_story, &StepStoryPanel::eventRequested, rewind(), &RewindController::goToEvent);
-    connect(m_story, &StepStoryPanel::nodeSelected, this, &LabPage::select);
+    connect(m_timeline, &StepTimelinePanel::eventRequested, rewind(), &RewindController::goToEvent);
+    connect(m_timeline, &StepTimelinePanel::nodeSelected, this, &LabPage::select);
 }
 
 void LabPage::connectIncidents()
@@ -356,7 +356,7 @@ void LabPage::resetRunState()
     m_variations->close();
     m_momentHold->setShownStep(-1);
     m_guide->clear();
-    m_story->clear();
+    m_timeline->clear();
     m_run->clear();
     m_director->clear();
     m_calmView->clear();
@@ -454,7 +454,7 @@ void LabPage::showSnapshot(const lab::SnapshotPtr& snapshot)
         m_cluster->showSnapshot(snapshot);
     } else {
         m_guide->show(snapshot->guide);
-        m_story->showSnapshot(snapshot);
+        m_timeline->showSnapshot(snapshot);
         saveProgress(*snapshot);
         m_incident->showGuide(snapshot->guide, m_lab.id);
     }
@@ -467,7 +467,7 @@ void LabPage::updateEnding(int shownStep)
     const bool showsResult =
         m_snapshot && m_snapshot->guide.finished && shownStep == std::ssize(m_snapshot->guide.steps);
     if (showsResult && !m_ending->hasCard() && isOwnWork()) {
-        const auto card = makeTakeawayCard(m_story->story(), *m_snapshot);
+        const auto card = makeTakeawayCard(m_timeline->timeline(), *m_snapshot);
         m_ending->setCard(card);
         if (card && !m_snapshot->guide.incident)
             saveCard(m_lab.id, *card, m_snapshot->guide);

@@ -29,7 +29,7 @@ class MessageBar;
 class MomentHold;
 class PaneNavigator;
 class StepDirector;
-class StepStoryPanel;
+class StepTimelinePanel;
 class Variations;
 class NodeCommands;
 struct ClusterStart;
@@ -117,7 +117,7 @@ private:
     void connectGuide();
     void connectParts();
     void connectEditing();
-    void connectStory();
+    void connectTimeline();
     void connectIncidents();
     void prepareForNewRun();
     void restartCluster(lab::SessionOptions options);
@@ -152,7 +152,7 @@ private:
     LabHeader* m_header;
     ClusterTools* m_cluster;
     MessageBar* m_message;
-    StepStoryPanel* m_story;
+    StepTimelinePanel* m_timeline;
     FailurePage* m_failure;
     LabStatus* m_status;
     Announcer* m_announcer;

@@ -13,19 +13,19 @@ namespace halab::app {
 
 namespace {
 
-/// Returns the status bar note that nothing leaves this machine. The note lists any stand-ins for real services, so
+/// Returns the status bar note that nothing leaves this machine. The note lists any mocks for real services, so
 /// that nobody wonders whether the real Slack was notified.
-QString standInsText(const lab::Snapshot& snapshot)
+QString mocksText(const lab::Snapshot& snapshot)
 {
-    QStringList standIns;
+    QStringList mocks;
     for (const auto& node : snapshot.nodes)
         if (!node.standsInFor.empty())
-            standIns << sanitizeLine(node.name);
-    if (standIns.isEmpty())
+            mocks << sanitizeLine(node.name);
+    if (mocks.isEmpty())
         return LabStatus::tr("Nothing leaves this machine");
-    return standIns.size() == 1
-        ? LabStatus::tr("%1 is a mock, so nothing leaves this machine").arg(standIns.front())
-        : LabStatus::tr("%1 are mocks, so nothing leaves this machine").arg(standIns.join(QStringLiteral(", ")));
+    return mocks.size() == 1
+        ? LabStatus::tr("%1 is a mock, so nothing leaves this machine").arg(mocks.front())
+        : LabStatus::tr("%1 are mocks, so nothing leaves this machine").arg(mocks.join(QStringLiteral(", ")));
 }
 
 /// The number of running nodes of one kind, and their total.
@@ -77,7 +77,7 @@ QStringList statusTexts(const lab::Snapshot& snapshot)
 LabStatus::LabStatus(QWidget* parent)
     : QFrame(parent)
     , m_countsLabel(new ElidedLabel(this))
-    , m_standInsLabel(new ElidedLabel(this))
+    , m_mocksLabel(new ElidedLabel(this))
 {
     setObjectName(QStringLiteral("statusBar"));
     m_countsLabel->setObjectName(QStringLiteral("status"));
@@ -85,27 +85,27 @@ LabStatus::LabStatus(QWidget* parent)
     m_countsLabel->setToolTip(
         tr("Alertmanagers and Prometheus: how many of them are running.\nGossip: packets per second "
            "between the Alertmanagers.\nFiring: alerts that are firing in Prometheus now."));
-    m_standInsLabel->setProperty("role", "muted");
-    m_standInsLabel->setAlignment(Qt::AlignRight | Qt::AlignVCenter);
+    m_mocksLabel->setProperty("role", "muted");
+    m_mocksLabel->setAlignment(Qt::AlignRight | Qt::AlignVCenter);
     // Elide a long text instead of widening the window.
-    m_standInsLabel->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
+    m_mocksLabel->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
     auto* row = new QHBoxLayout(this);
     row->setContentsMargins(14, 5, 14, 5);
     row->addWidget(m_countsLabel);
     row->addSpacing(16);
-    row->addWidget(m_standInsLabel, 1);
+    row->addWidget(m_mocksLabel, 1);
 }
 
 void LabStatus::showSnapshot(const lab::Snapshot& snapshot)
 {
     m_countsLabel->setText(statusTexts(snapshot).join(QStringLiteral("   ·   ")));
-    m_standInsLabel->setText(snapshot.guide.isCluster ? standInsText(snapshot) : QString());
+    m_mocksLabel->setText(snapshot.guide.isCluster ? mocksText(snapshot) : QString());
 }
 
 void LabStatus::begin()
 {
     showMessage(tr("starting…"));
-    m_standInsLabel->clear();
+    m_mocksLabel->clear();
 }
 
 void LabStatus::showMessage(const QString& text) { m_countsLabel->setText(text); }

@@ -23,7 +23,7 @@ public:
     void showMessage(const QString& text);
 
 private:
-    ElidedLabel *m_countsLabel, *m_standInsLabel;
+    ElidedLabel *m_countsLabel, *m_mocksLabel;
 };
 
 } // namespace halab::app

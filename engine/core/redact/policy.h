@@ -25,15 +25,15 @@ enum class CommentHandling {
 struct RedactionPolicy {
     RedactionScope scope = RedactionScope::Suspected;
     CommentHandling comments = CommentHandling::Remove;
-    /// The text that replaces each secret. If empty, secrets are replaced by stand-ins that still let the servers
-    /// start: `removed`, a hash of that word, numbered URL paths, and a stand-in key pair.
+    /// The text that replaces each secret. If empty, secrets are replaced by mocks that still let the servers
+    /// start: `removed`, a hash of that word, numbered URL paths, and a mock key pair.
     std::string placeholder = {};
     /// Text that is already public. A comment that occurs in this text is kept unchanged.
     std::string publishedText = {};
 
-    bool usesStandIns() const { return placeholder.empty(); }
+    bool usesMocks() const { return placeholder.empty(); }
     /// Returns the text that replaces a secret.
-    std::string replacement() const { return usesStandIns() ? "removed" : placeholder; }
+    std::string replacement() const { return usesMocks() ? "removed" : placeholder; }
 };
 
 } // namespace halab::redact

@@ -28,7 +28,7 @@ public:
     }
 
     /// Returns the file in UTF-8 without its secrets. Line numbers are preserved, unless a PEM block in a non-YAML file
-    /// is replaced by a stand-in of a different length.
+    /// is replaced by a mock of a different length.
     std::string redactFile(const std::string& name, const std::string& content);
     /// Returns `value` without its secrets. `source` names the file or node that the value comes from. `path` is a
     /// flag, a label or a dotted path such as "global.smtp_auth_password". Pass an empty `path` for free text.

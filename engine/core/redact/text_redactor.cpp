@@ -4,8 +4,8 @@
 #include "base/regex.h"
 #include "base/text.h"
 #include "redact/embedded_passwords.h"
+#include "redact/mock_certificate.h"
 #include "redact/patterns.h"
-#include "redact/stand_in_certificate.h"
 
 #include <algorithm>
 
@@ -19,7 +19,7 @@ constexpr auto notFound = std::string_view::npos;
 constexpr std::string_view pemBegin = "-----BEGIN ";
 /// The replacement for a redacted password hash. It is the bcrypt hash of "removed", the text that replaces passwords,
 /// so a redacted client configuration can still authenticate.
-constexpr std::string_view standInHash = "$2b$04$removedremovedremoved.pjzF0GCM2khxAYLPd5BqUBhJ7O8rbHS";
+constexpr std::string_view mockHash = "$2b$04$removedremovedremoved.pjzF0GCM2khxAYLPd5BqUBhJ7O8rbHS";
 
 bool isWordCharacter(char c) { return isAlphanumeric(c) || c == '_' || c == '-'; }
 
@@ -160,7 +160,7 @@ std::string TextRedactor::replaceSecret(std::string_view secret)
     if (m_policy.scope == RedactionScope::Recognized && isReference(secret))
         return std::string(secret);
     auto replacement =
-        m_policy.usesStandIns() && startsWithPasswordHash(secret) ? std::string(standInHash) : m_policy.replacement();
+        m_policy.usesMocks() && startsWithPasswordHash(secret) ? std::string(mockHash) : m_policy.replacement();
     m_secrets.add(secret, replacement, m_source);
     return replacement;
 }
@@ -178,18 +178,18 @@ std::string TextRedactor::redactValue(const ConfigField& field, std::string_view
     return redactText(value, strictness);
 }
 
-/// Returns the replacement for a PEM block. If keys are replaced by a stand-in key, certificates are replaced by the
-/// matching stand-in certificate, because the servers check that the two belong together.
+/// Returns the replacement for a PEM block. If keys are replaced by a mock key, certificates are replaced by the
+/// matching mock certificate, because the servers check that the two belong together.
 std::string TextRedactor::redactPemBlock(std::string_view block)
 {
     const bool isCertificate = block.substr(pemBegin.size()).starts_with("CERTIFICATE");
-    auto standIn = trimSpace(isCertificate ? standInCertificate : standInKey);
+    auto mock = trimSpace(isCertificate ? mockCertificate : mockKey);
     if (!isCertificate)
         for (const auto& line : splitAt(block, '\n'))
-            if (line.find("-----") == notFound && standIn.find(trimSpace(line)) == notFound)
+            if (line.find("-----") == notFound && mock.find(trimSpace(line)) == notFound)
                 replaceSecret(line);
-    if (m_policy.usesStandIns())
-        return standIn;
+    if (m_policy.usesMocks())
+        return mock;
     return isCertificate ? std::string(block) : m_policy.placeholder + lineBreaksOf(block);
 }
 

@@ -101,7 +101,7 @@ std::string TextRedactor::redactUserInfo(std::string_view userInfo)
         return std::string(userInfo);
     replaceSecret(secret.empty() ? userInfo.substr(0, userInfo.size() - 1) : secret);
     auto replacement =
-        m_policy.usesStandIns() ? m_policy.replacement() + ":" + m_policy.replacement() : m_policy.placeholder;
+        m_policy.usesMocks() ? m_policy.replacement() + ":" + m_policy.replacement() : m_policy.placeholder;
     m_secrets.add(std::string(userInfo) + "@", replacement + "@", m_source);
     return replacement;
 }
@@ -111,7 +111,7 @@ std::string TextRedactor::redactPath(const std::string& host, const std::string&
     auto replacement = "/" + m_policy.replacement();
     if (path.starts_with(replacement))
         return path;
-    if (m_policy.usesStandIns())
+    if (m_policy.usesMocks())
         replacement += "-" + std::to_string(m_pathNumbers.emplace(path, m_pathNumbers.size() + 1).first->second);
     m_secrets.add(host + path, host + replacement, m_source);
     const auto lastSegment = fileNameOf(path);

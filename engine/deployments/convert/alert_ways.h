@@ -36,7 +36,7 @@ struct AlertWayEntry {
 
 class AlertWays {
 public:
-    /// `nodes` are those of `design` with their stand-ins.
+    /// `nodes` are those of `design` with their mocks.
     AlertWays(const lab::ClusterDesign& design, const std::vector<lab::NodeSpec>& nodes,
         std::shared_ptr<const exports::AlertRouting> routing);
 

@@ -53,8 +53,8 @@ ClusterFiles buildReplayCluster(const NotificationReplaySpec& spec);
 
 ClusterFiles buildEmptyCluster(); ///< Returns a cluster without nodes, to draw in.
 
-/// What the stand-in for a notification service is called.
-enum class StandInNaming {
+/// What the mock for a notification service is called.
+enum class MockNaming {
     ByService, ///< Such as "webhook-2" or "slack". The IDs of a drill's findings contain these names.
     ByReceiver, ///< Like its receiver in alertmanager.yml, if it has only one.
 };
@@ -64,7 +64,7 @@ enum class StandInNaming {
 /// and scrape targets are replaced by simulated nodes. If our Prometheus or Alertmanager rejects a configuration, the
 /// error names the user's file and line.
 Result<ClusterFiles> makeClusterFiles(
-    const deploy::Deployment& deployment, const std::string& title, StandInNaming naming = StandInNaming::ByService);
+    const deploy::Deployment& deployment, const std::string& title, MockNaming naming = MockNaming::ByService);
 
 /// Writes `files` below `folder`, creating it if necessary. Other files in it are left alone.
 Status writeCluster(Disk& disk, const std::string& folder, const ClusterFiles& files);

@@ -50,11 +50,10 @@ struct ClusterNodes {
 
 /// Converts `deployment` to lab nodes. If HA Lab's Prometheus or Alertmanager rejects the configuration, returns that
 /// error with the user's file and line.
-Result<ClusterNodes> makeClusterNodes(
-    const deploy::Deployment& deployment, StandInNaming naming = StandInNaming::ByService);
+Result<ClusterNodes> makeClusterNodes(const deploy::Deployment& deployment, MockNaming naming = MockNaming::ByService);
 /// Like makeClusterNodes(), but leaves out unknown keys and invalid rules, and says so in the first notes.
 Result<ClusterNodes> makeNodesWithoutRejectedSettings(
-    deploy::Deployment deployment, StandInNaming naming = StandInNaming::ByService);
+    deploy::Deployment deployment, MockNaming naming = MockNaming::ByService);
 
 /// Callback that returns true if an alert is spurious: it fires only because the deployment's real scrape targets do
 /// not exist in the lab.

@@ -16,7 +16,7 @@ struct ClusterNote {
         OtherDeployment, ///< The files describe another deployment too, which was not read. The text has its command.
         OmittedFlag, ///< A flag that decides how alerts are sent or deduplicated was left out.
         GuessedTarget, ///< A scrape target was taken for a server on a guess.
-        AcceptingStandIn, ///< `node` replaces a receiver, and accepts every notification.
+        AcceptingMock, ///< `node` replaces a receiver, and accepts every notification.
     };
 
     /// Implicit, because most notes are general.

@@ -3,7 +3,7 @@
 #include "base/durations.h"
 #include "base/text.h"
 #include "cluster/design/lab_text.h"
-#include "cluster/design/stand_in_nodes.h"
+#include "cluster/design/mock_nodes.h"
 #include "cluster/design/workshop.h"
 #include "cluster/nodes/kinds.h"
 #include "convert/cluster.h"

@@ -8,8 +8,8 @@
 #include "base/release_flag.h"
 #include "base/text.h"
 #include "cluster/design/link_settings.h"
-#include "cluster/design/secret_stand_ins.h"
-#include "cluster/design/stand_in_nodes.h"
+#include "cluster/design/mock_nodes.h"
+#include "cluster/design/mock_secrets.h"
 #include "cluster/design/workshop.h"
 #include "cluster/nodes/kinds.h"
 #include "cluster/nodes/release.h"
@@ -288,7 +288,7 @@ void copyLabelEnvironment(const deploy::DeployedServer& server, NodeSpec& node)
 
 /// Replaces variables in receiver URLs, such as "api_url: ${SLACK_HOOK}". A real deployment expands them before
 /// Alertmanager reads the file. A variable with a default, as in "${HOOK:=https://…}", gets that default. Other
-/// variables get a stand-in's address. Variables in a URL's path are left unchanged.
+/// variables get a mock's address. Variables in a URL's path are left unchanged.
 std::string expandUrlVariables(std::string text, ClusterNotes& notes)
 {
     constexpr std::string_view key = "url:";
@@ -326,13 +326,13 @@ std::string expandUrlVariables(std::string text, ClusterNotes& notes)
 
 } // namespace
 
-std::vector<lab::NotificationEndpoint> addStandInSecrets(lab::NodeSpec& node)
+std::vector<lab::NotificationEndpoint> addMockSecrets(lab::NodeSpec& node)
 {
     const auto config = lab::loadMainConfig(node);
-    auto standIns = config ? lab::listSecretStandIns(*config, lab::mainConfigPathOf(node)) : lab::SecretStandIns();
-    for (const auto& [path, text] : standIns.files)
+    auto mocks = config ? lab::listSecretMocks(*config, lab::mainConfigPathOf(node)) : lab::SecretMocks();
+    for (const auto& [path, text] : mocks.files)
         addNodeFile(node, path, text, "conf/stand-ins/" + std::string(fileNameOf(path)));
-    return std::move(standIns.services);
+    return std::move(mocks.services);
 }
 
 bool isLabManagedFlag(std::string_view name)

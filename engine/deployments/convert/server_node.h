@@ -23,9 +23,9 @@ bool isLabManagedFlag(std::string_view name);
 Result<lab::NodeSpec> makeServerNode(
     const deploy::DeployedServer& server, std::set<std::string>& taken, ClusterNotes& notes);
 
-/// Gives the node a harmless stand-in for each secret file that its configuration names (password_file, ca_file …).
-/// Returns the services that the stand-in URLs and the OAuth token URLs point to.
-std::vector<lab::NotificationEndpoint> addStandInSecrets(lab::NodeSpec& node);
+/// Gives the node a harmless mock for each secret file that its configuration names (password_file, ca_file …).
+/// Returns the services that the mock URLs and the OAuth token URLs point to.
+std::vector<lab::NotificationEndpoint> addMockSecrets(lab::NodeSpec& node);
 
 /// Joins up to `namesMax` names, and counts the rest: "a, b and 12 more".
 std::string joinFirstNames(std::vector<std::string> names, std::size_t namesMax);

@@ -20,7 +20,7 @@ namespace halab::convert {
 namespace {
 
 /// Maximum number of synthetic series that a simulated scrape target exposes to keep absent() alerts from firing.
-constexpr std::size_t standInSeriesMax = 200;
+constexpr std::size_t mockSeriesMax = 200;
 /// Maximum number of silences for the spurious series of one alert. A series is spurious if it fires only because the
 /// cluster runs in the lab. If an alert exceeds this limit and all its series are spurious, a single silence on the
 /// alert's name is used instead.
@@ -151,7 +151,7 @@ void addExpectedSeries(const deploy::Deployment& deployment, std::vector<lab::No
     std::set<std::string> series, alerts;
     forEachAbsenceSelector(deployment, [&](const deploy::AlertRule& alert, const promql::VectorSelector& selector) {
         const bool usesAbsent = alert.expression.value.find("absent") != std::string::npos;
-        if (usesAbsent && isTargetMetric(selector.name) && series.size() < standInSeriesMax) {
+        if (usesAbsent && isTargetMetric(selector.name) && series.size() < mockSeriesMax) {
             series.insert(formatMatchingSeries(selector));
             alerts.insert(alert.name.value);
         }

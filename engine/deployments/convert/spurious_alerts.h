@@ -1,6 +1,6 @@
 #pragma once
 
-// Prevents spurious alerts in a lab. Rules that detect missing series would fire there, because stand-ins expose only a
+// Prevents spurious alerts in a lab. Rules that detect missing series would fire there, because mocks expose only a
 // few series.
 
 #include "convert/cluster_note.h"
@@ -16,7 +16,7 @@ namespace halab::convert {
 /// Returns the names of the alerts that can fire when a series is missing.
 std::set<std::string> findAbsenceAlerts(const deploy::Deployment& deployment);
 
-/// Keeps absence alerts from firing: the stand-in targets are made to expose the series that those alerts expect. Adds
+/// Keeps absence alerts from firing: the mock targets are made to expose the series that those alerts expect. Adds
 /// a note about this.
 void addExpectedSeries(const deploy::Deployment& deployment, std::vector<lab::NodeSpec>& nodes, ClusterNotes& notes);
 

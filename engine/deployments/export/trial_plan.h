@@ -1,6 +1,6 @@
 #pragma once
 
-// The addresses of an export that do not work yet. The simulated trial has stand-ins for them, so it must be told.
+// The addresses of an export that do not work yet. The simulated trial has mocks for them, so it must be told.
 
 #include <map>
 #include <set>
@@ -13,7 +13,7 @@ struct TrialPlan {
     std::map<std::string, std::string> unreachableReceivers = {};
     std::set<std::string> unfilledAddresses = {}; ///< Addresses of the input that the user still has to replace.
     /// Those of `unfilledAddresses` that real servers have used, unlike the names of a lab's nodes. The trial does not
-    /// vouch for what needs one, although a stand-in would answer.
+    /// vouch for what needs one, although a mock would answer.
     std::set<std::string> brokenAddresses = {};
     std::map<std::string, std::string> brokenReceivers = {}; ///< Those at such an address, each with a sentence.
     /// The URLs at the lab's webhook that the user has yet to replace. The trial assumes outside services for them.

@@ -3,7 +3,7 @@
 
 #include "base/edit/yaml_nodes.h"
 #include "base/text.h"
-#include "cluster/design/stand_in_nodes.h"
+#include "cluster/design/mock_nodes.h"
 #include "deploy/setups.h"
 #include "export/configuration/pair_needs.h"
 #include "export/review/missing_values.h"

@@ -84,7 +84,7 @@ bool reachesNobody(const drill::DeliveryRow& row)
     return !has(Arrives) && !has(NotJudged) && (has(SendFails) || has(NotReceived));
 }
 
-/// Returns a finding by which no integration of the receiver can be reached, or nullptr. In a simulation, a stand-in
+/// Returns a finding by which no integration of the receiver can be reached, or nullptr. In a simulation, a mock
 /// answers at every address.
 const lint::CheckFinding* findWhyUnreachable(
     const deploy::Deployment& deployment, const std::string& name, const std::vector<lint::CheckFinding>& findings)

@@ -63,7 +63,7 @@ private:
 
 /// Returns a host with a placeholder file for each `*_file` setting of the integrations in `config`. Each file's
 /// content is valid for its setting.
-HostSpec hostWithStandInSecrets(const am::Config& config)
+HostSpec hostWithMockSecrets(const am::Config& config)
 {
     HostSpec spec{.name = "alertmanager"};
     for (const auto& receiver : config.receivers)
@@ -83,7 +83,7 @@ public:
         , m_routing(context.routing)
         , m_test(test)
         , m_world(makeSimulatedWorld({.start = test.start()}))
-        , m_host(m_world->addHost(hostWithStandInSecrets(m_routing.config())))
+        , m_host(m_world->addHost(hostWithMockSecrets(m_routing.config())))
         , m_suppression(m_routing, test, context.file.name)
         , m_marker(m_metrics, traits())
         , m_store(m_host, std::chrono::minutes{30}, m_marker, m_metrics, {.traits = traits()})

@@ -44,7 +44,7 @@ private:
     void reviewEmptyReceiver(const DeliveryRow& row, const DeliveryOutcome& outcome);
     void reviewSendFailure(const DeliveryRow& row, DeliveryOutcome& outcome);
     bool isOnLocalhost(const std::string& receiverName) const;
-    /// Returns true if the notification went to one of the user's servers, and not to a stand-in.
+    /// Returns true if the notification went to one of the user's servers, and not to a mock.
     bool wasAnsweredByServer(const DeliveryOutcome& outcome) const;
     /// Adds a loss, or adds `alerts` to the known loss with this cause and receiver.
     void addLoss(RootCause cause, const std::string& headline, const std::vector<std::string>& alerts = {},
@@ -123,7 +123,7 @@ void BaselineReviewer::reviewSendFailure(const DeliveryRow& row, DeliveryOutcome
         templateError.expandFirst(outcome.detail, "${0}", error);
     const bool mayBeUnread =
         error.find("template \"") != std::string::npos && !lint::wereAllTemplatesRead(m_context.server(outcome.sender));
-    // Other errors may be due to a stand-in, or to the test alert's lack of annotations.
+    // Other errors may be due to a mock, or to the test alert's lack of annotations.
     if ((!isTemplateError || mayBeUnread) && !m_context.input.lab && !wasAnsweredByServer(outcome)) {
         outcome.state = DeliveryOutcome::State::NotJudged;
         return;
@@ -277,7 +277,7 @@ BaselineReview reviewBaseline(const DrillInput& input, const std::vector<lint::C
         for (const lint::LintRule& rule : lint::rules())
             if (rule.lossHeadline != nullptr && rule.preventsStart == preventsStart)
                 reviewer.addCheckLoss(rule.id, I18n::tr(rule.lossHeadline));
-    // One stand-in answers for all addresses of a service, so a run cannot tell which integrations reach the same
+    // One mock answers for all addresses of a service, so a run cannot tell which integrations reach the same
     // people.
     reviewer.addCheckLoss(lint::repeatedIntegration.id, I18n::tr("A receiver gets each notification several times."),
         drill::DrillPromise::Once);

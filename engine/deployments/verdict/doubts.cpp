@@ -192,7 +192,7 @@ std::vector<DrillDoubt> findDoubts(const deploy::Deployment& deployment, const s
     return out;
 }
 
-DrillDoubt makeStandInRulesDoubt(const deploy::Deployment& deployment)
+DrillDoubt makeMockRulesDoubt(const deploy::Deployment& deployment)
 {
     const bool hasChartRules = std::ranges::count(deployment.gaps, "defaultRules", &deploy::Gap::key) > 0;
     return {.text = I18n::tr("No alerting rule was read that the drill can fire. It uses a mock alert for each route."),

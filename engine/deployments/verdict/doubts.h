@@ -14,7 +14,7 @@ std::vector<drill::DrillPromise> promisesAffectedBy(deploy::AlertingImpact impac
 
 /// Returns the doubts that follow from the gaps of `deployment`, and from the files that could not be parsed.
 std::vector<drill::DrillDoubt> findDoubts(const deploy::Deployment& deployment, const std::vector<Error>& brokenFiles);
-drill::DrillDoubt makeStandInRulesDoubt(const deploy::Deployment& deployment);
+drill::DrillDoubt makeMockRulesDoubt(const deploy::Deployment& deployment);
 
 /// Withdraws the verdicts and findings of `result` that are in doubt, and updates its headline. `checkFindings` are
 /// those of DrillInput::checkedDeployment().

@@ -4,11 +4,11 @@
 #include "base/edit/text_edit.h"
 #include "base/i18n.h"
 #include "cluster/design/lab_text.h"
-#include "cluster/design/stand_ins.h"
+#include "cluster/design/mocks.h"
 #include "convert/export_additions.h"
 #include "convert/lab_folder.h"
+#include "convert/mocks.h"
 #include "convert/selection.h"
-#include "convert/stand_ins.h"
 #include "convert/translation/placeholder_values.h"
 #include "convert/translation/rejected_settings.h"
 #include "deploy/paths.h"
@@ -118,17 +118,17 @@ Result<DrillInput> drillInputFromExercise(Result<lab::Exercise> exercise, const 
     }
     out.cluster = {.nodes = exercise->nodes, .site = exercise->site, .notes = lab::parseHeaderNotes(exercise->text)};
     if (exercise->isCluster())
-        out.cluster.nodes = lab::withStandIns(std::move(out.cluster.nodes), exercise->site);
+        out.cluster.nodes = lab::withMocks(std::move(out.cluster.nodes), exercise->site);
     if (const auto origin = lab::designOriginOf(*exercise);
         exercise->timing.empty() && (origin == lab::DesignOrigin::Drawing || origin == lab::DesignOrigin::Workshop)) {
         convert::setLabProperties(out.source.deployment, origin, exercise->title);
         out.designedCluster = out.cluster;
         out.cluster.nodes =
-            lab::withStandIns(convert::withExportAdditions(exercise->nodes, out.source.deployment), exercise->site);
+            lab::withMocks(convert::withExportAdditions(exercise->nodes, out.source.deployment), exercise->site);
     }
     for (const lab::NodeSpec& node : out.cluster.nodes)
         if (node.isDerived)
-            out.cluster.notes.push_back(convert::describeStandIn(node));
+            out.cluster.notes.push_back(convert::describeMock(node));
     if (!exercise->isCluster())
         out.cluster.notes = {
             formatText(I18n::tr("The lab has its files and flags from before the first step, with the timing %1."),
@@ -206,16 +206,16 @@ Result<DrillInput> makeDrillInput(const deploy::DeploymentInput& source)
             server.storage.outlivesServer = deploy::Tristate::Yes;
             carriedOver.insert(server.name);
         }
-    // Causes and repairs are about the user's files, so only the simulated copy gets the other stand-ins.
+    // Causes and repairs are about the user's files, so only the simulated copy gets the other mocks.
     deploy::Deployment copy = deployment;
     std::ranges::move(convert::fillPlaceholderValues(copy), std::back_inserter(caveats));
     for (deploy::Gap& gap : convert::removeRejectedSettings(copy, caveats))
         deployment.gaps.push_back(std::move(gap));
     removeRemoteWriteLoops(copy, caveats);
     supplyReceivers(copy, caveats);
-    const bool hasStandInRules = supplyRules(copy);
-    if (hasStandInRules) {
-        doubts.push_back(makeStandInRulesDoubt(ownDeployment));
+    const bool hasMockRules = supplyRules(copy);
+    if (hasMockRules) {
+        doubts.push_back(makeMockRulesDoubt(ownDeployment));
         deployment.gaps.push_back({.aspect = deploy::ServerAspect::Rules, .text = doubts.back().text});
     }
     auto cluster = convert::makeClusterNodes(copy);
@@ -236,7 +236,7 @@ Result<DrillInput> makeDrillInput(const deploy::DeploymentInput& source)
     if (!carriedOver.empty())
         out->untestedNotes.push_back(
             formatText(I18n::tr("“docker compose down”, after which the data of %1 are gone."), {joined(carriedOver)}));
-    out->cluster.hasStandInRules = hasStandInRules;
+    out->cluster.hasMockRules = hasMockRules;
     out->ownDeployment = std::move(ownDeployment);
     out->doubts = std::move(doubts);
     out->source.files = source.files;

@@ -31,7 +31,7 @@ struct DrillInput {
     std::vector<std::string> untestedNotes = {};
     /// The lab's folder and timing profile, if the input was read from a lab.
     std::optional<LabOrigin> lab = {};
-    /// For a user's files: the deployment without the drill's stand-ins, which is what `halab check` judges.
+    /// For a user's files: the deployment without the drill's mocks, which is what `halab check` judges.
     std::optional<deploy::Deployment> ownDeployment = {};
     std::vector<drill::DrillDoubt> doubts = {};
     /// Returns true for a finding of `halab check` that the user has accepted. The drill does not repeat it.
@@ -46,7 +46,7 @@ struct DrillInput {
     const deploy::Deployment& checkedDeployment() const { return ownDeployment ? *ownDeployment : source.deployment; }
 };
 
-/// Builds the drill input from one deployment in a user's files, with stand-ins for missing rules and receivers.
+/// Builds the drill input from one deployment in a user's files, with mocks for missing rules and receivers.
 /// Returns the errors of makeClusterFiles(). Also fails if the configuration of a Prometheus cannot be found.
 Result<DrillInput> makeDrillInput(const deploy::DeploymentInput& source);
 /// Builds the drill input from a deployment that has no source files, and from the lab nodes already built for it.

@@ -1,6 +1,6 @@
 #include "verdict/finding_aliases.h"
 
-#include "cluster/design/stand_in_nodes.h"
+#include "cluster/design/mock_nodes.h"
 #include "convert/server_node.h"
 #include "convert/translation/machine_mapping.h"
 #include "drill/findings.h"

@@ -23,14 +23,14 @@ namespace halab::verdict {
 
 namespace {
 
-using StandInLabels = std::map<std::string, std::string>;
+using MockLabels = std::map<std::string, std::string>;
 
-constexpr char standInRuleFile[] = "/etc/prometheus/stand-in/stand-in-rules.yml";
-constexpr std::size_t standInRulesMax = 50;
+constexpr char mockRuleFile[] = "/etc/prometheus/stand-in/stand-in-rules.yml";
+constexpr std::size_t mockRulesMax = 50;
 
 /// Gives each receiver a webhook, except those that discard alerts on purpose. If there are no others, adds a receiver
 /// for the root route. Adds the names of these receivers to `names`.
-void addStandInWebhooks(yaml::Node& root, std::set<std::string>& names)
+void addMockWebhooks(yaml::Node& root, std::set<std::string>& names)
 {
     using yaml::ensureMember, yaml::memberText, deploy::kubernetes::parseSnippetAt;
     const auto discards = [](const yaml::Node& receiver) {
@@ -64,8 +64,8 @@ std::string exampleValueFor(const model::Matcher& matcher)
 }
 
 /// Adds labels that lead to `route` and to each of its descendants, if they reach a receiver with an integration.
-void collectRouteLabels(const deploy::AlertmanagerSetup& setup, const deploy::DeployedRoute& route,
-    StandInLabels labels, std::vector<StandInLabels>& out)
+void collectRouteLabels(const deploy::AlertmanagerSetup& setup, const deploy::DeployedRoute& route, MockLabels labels,
+    std::vector<MockLabels>& out)
 {
     for (const model::Matcher& matcher : route.matchers)
         if (std::string& value = labels[matcher.name()]; !matcher.matches(value))
@@ -74,7 +74,7 @@ void collectRouteLabels(const deploy::AlertmanagerSetup& setup, const deploy::De
         const deploy::DeployedReceiver* receiver = setup.receiver(matched->receiver.value);
         return receiver != nullptr && !receiver->integrations.empty();
     };
-    if (out.size() < standInRulesMax && !std::ranges::contains(out, labels) &&
+    if (out.size() < mockRulesMax && !std::ranges::contains(out, labels) &&
         !prometheus::hasHeartbeatName(labels["alertname"]) &&
         std::ranges::any_of(setup.matchingRoutes(labels), notifies))
         out.push_back(labels);
@@ -82,10 +82,10 @@ void collectRouteLabels(const deploy::AlertmanagerSetup& setup, const deploy::De
         collectRouteLabels(setup, child, labels, out);
 }
 
-std::string formatStandInRules(const deploy::Deployment& deployment)
+std::string formatMockRules(const deploy::Deployment& deployment)
 {
-    const StandInLabels defaults{{"alertname", "StandIn"}, {"severity", "warning"}};
-    std::vector<StandInLabels> labelSets;
+    const MockLabels defaults{{"alertname", "StandIn"}, {"severity", "warning"}};
+    std::vector<MockLabels> labelSets;
     for (const deploy::DeployedServer& server : deployment.servers)
         if (server.alertmanager)
             collectRouteLabels(*server.alertmanager, server.alertmanager->route, defaults, labelSets);
@@ -93,7 +93,7 @@ std::string formatStandInRules(const deploy::Deployment& deployment)
         labelSets.push_back(defaults);
     std::string out = "groups:\n- name: stand-ins\n  rules:\n";
     int count = 0;
-    for (StandInLabels& labels : labelSets) {
+    for (MockLabels& labels : labelSets) {
         std::string name = labels.extract("alertname").mapped();
         if (name == defaults.at("alertname") && ++count > 1)
             name += std::to_string(count);
@@ -153,7 +153,7 @@ void supplyConfigurations(deploy::Deployment& deployment, std::vector<std::strin
                                                         "the AlertmanagerConfig resources.")
                                              : I18n::tr("No configuration is mounted for Prometheus. The drill takes "
                                                         "the example file of its image."));
-        } else if (isAlertmanager && !areAnyRoutesKnown) { // stand-in routes would differ from those of its peers
+        } else if (isAlertmanager && !areAnyRoutesKnown) { // mock routes would differ from those of its peers
             caveats.push_back(I18n::tr("The configuration of Alertmanager was not read. The drill sends all alerts to "
                                        "a mock, with the default intervals."));
             convert::setConfiguration(server,
@@ -180,7 +180,7 @@ void supplyReceivers(deploy::Deployment& deployment, std::vector<std::string>& c
     std::set<std::string> names;
     for (deploy::DeployedServer& server : deployment.servers)
         if (server.alertmanager)
-            convert::editConfiguration(server, [&](yaml::Node& root) { addStandInWebhooks(root, names); });
+            convert::editConfiguration(server, [&](yaml::Node& root) { addMockWebhooks(root, names); });
     caveats.push_back(formatText(
         I18n::tr("No receiver has an integration, so these files notify nobody. The drill adds a mock webhook to: %1."),
         {joined(names)}));
@@ -193,7 +193,7 @@ bool supplyRules(deploy::Deployment& deployment)
         return false;
     const auto evaluators = findRuleEvaluators(deployment);
     const deploy::SourceDocument rules =
-        deploy::makeDocument(formatStandInRules(deployment), {.file = "stand-in-rules.yml", .line = 1});
+        deploy::makeDocument(formatMockRules(deployment), {.file = "stand-in-rules.yml", .line = 1});
     for (deploy::DeployedServer& server : deployment.servers) {
         if (!server.prometheus || !evaluators.contains(server.name) || !rules.root)
             continue;
@@ -201,11 +201,11 @@ bool supplyRules(deploy::Deployment& deployment)
             deploy::addRules(*rules.root, rules.location.file, *server.prometheus);
             continue;
         }
-        server.files.push_back({.path = standInRuleFile, .document = rules, .mountLocation = server.location});
+        server.files.push_back({.path = mockRuleFile, .document = rules, .mountLocation = server.location});
         convert::editConfiguration(server, [](yaml::Node& root) {
             yaml::Node& list = yaml::ensureMember(root, "rule_files");
             list.kind = yaml::Node::Kind::Sequence;
-            list.items.push_back(deploy::kubernetes::parseSnippetAt(standInRuleFile, list));
+            list.items.push_back(deploy::kubernetes::parseSnippetAt(mockRuleFile, list));
         });
     }
     deploy::readSetups(deployment);

@@ -22,7 +22,7 @@ struct DrillCluster {
     std::vector<std::string> caveats = {}; ///< Copied to DrillReport::caveats.
     /// Receiver nodes that are on a machine only because their proxy is. The service itself outlives that machine.
     std::set<std::string> proxiedReceivers = {};
-    bool hasStandInRules = false; ///< True if the alerting rules are not the user's, and stand for all of theirs.
+    bool hasMockRules = false; ///< True if the alerting rules are not the user's, and stand for all of theirs.
 };
 
 /// A failure that a drill injects into the cluster.

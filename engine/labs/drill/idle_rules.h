@@ -1,6 +1,6 @@
 #pragma once
 
-// Finds the rules that cannot have a result in a drill, because stand-ins do not export their metrics, and the metrics
+// Finds the rules that cannot have a result in a drill, because mocks do not export their metrics, and the metrics
 // that no rule reads. In a stock Kubernetes stack, they would take most of the drill's time.
 
 #include "drill/servers.h"

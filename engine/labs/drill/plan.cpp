@@ -36,7 +36,7 @@ bool isServer(const DrillCluster& cluster, const std::string& name)
     return kind == lab::NodeKind::Prometheus || kind == lab::NodeKind::Alertmanager;
 }
 
-/// Returns the drawn load balancers that get alerts. A stand-in for a Service or proxy is not one process that could
+/// Returns the drawn load balancers that get alerts. A mock for a Service or proxy is not one process that could
 /// fail.
 DrillNodeNames findUsedBalancers(const DrillCluster& cluster)
 {

@@ -58,9 +58,9 @@ private:
     }
     void write(const DrillCluster& cluster)
     {
-        const auto& [nodes, site, notes, caveats, proxiedReceivers, hasStandInRules] = cluster;
+        const auto& [nodes, site, notes, caveats, proxiedReceivers, hasMockRules] = cluster;
         const auto& [machines, zones] = site;
-        writeAll(nodes, machines, zones, notes, caveats, proxiedReceivers, hasStandInRules);
+        writeAll(nodes, machines, zones, notes, caveats, proxiedReceivers, hasMockRules);
     }
     void write(const DrillFailure& failure)
     {

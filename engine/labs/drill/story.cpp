@@ -170,7 +170,7 @@ DrillFinding makeFinding(const Scenario& scenario, DrillPromise promise, const D
     };
     add(violation);
     std::ranges::for_each(result.violations, add);
-    out.losesAllAlerts = result.losesAllAlerts && (rules.size() > 1 || scenario.cluster.hasStandInRules);
+    out.losesAllAlerts = result.losesAllAlerts && (rules.size() > 1 || scenario.cluster.hasMockRules);
     out.id = makeFindingId(out);
     addCausesToStory(scenario, out);
     out.headline = addViolationToStory(scenario, out, violation, out.story);

@@ -44,7 +44,7 @@ struct NodeSpec {
     std::vector<std::string> names = {}; ///< by which the others reach it, too: see nodes/names.h
     std::string machine = {}; ///< with which it fails; empty = not said. See also localhostOf()
     std::string plays = {}; ///< whom it stands in for: "hooks.slack.com"; empty = nobody
-    bool hasGenericName = false; ///< True for a stand-in whose name says nothing about the receivers that it serves.
+    bool hasGenericName = false; ///< True for a mock whose name says nothing about the receivers that it serves.
     bool sharesDisk = false; ///< its data lie on one disk with those of all others that say so
     bool isWatched = false; ///< the linter wants an alert about its program
     std::map<std::string, Blocked> blocked = {}; ///< by the other node's name
@@ -54,9 +54,9 @@ struct NodeSpec {
     bool isInvented = false; ///< HA Lab added it to a deployment that has no such node
     Duration replay{}; ///< of a Prometheus: so long it is not ready when it starts with data
     std::vector<std::string> originalArguments = {}; ///< `arguments` without those of the timing. Set by the loader.
-    /// Addresses that the node scrapes but cannot reach in the real deployment. They get no stand-in.
+    /// Addresses that the node scrapes but cannot reach in the real deployment. They get no mock.
     std::vector<std::string> unreachable = {};
-    bool isDerived = false; ///< True for a stand-in that withStandIns() added. It is not part of the design.
+    bool isDerived = false; ///< True for a mock that withMocks() added. It is not part of the design.
 };
 
 /// Returns the node with this name, or nullptr.

@@ -14,7 +14,7 @@
 
 namespace halab::lab {
 
-class StoryBuilder;
+class StepTimelineBuilder;
 
 /// The settings, log lines and metrics of the servers at the time of the complaint. Each line begins with its node.
 using EvidenceLines = std::shared_ptr<const std::vector<std::string>>;
@@ -70,7 +70,7 @@ struct IncidentReport {
 
     // The debrief. These are empty while the incident is open.
     Duration duration{}; ///< From the complaint to the end, in lab time.
-    std::shared_ptr<const StoryBuilder> story = {}; ///< Of the whole incident. nullptr in a recording.
+    std::shared_ptr<const StepTimelineBuilder> timeline = {}; ///< Of the whole incident. nullptr in a recording.
     std::string heading = {}; ///< The outcome and the titles of the faults.
     std::string answerVerdict = {}; ///< Compares the student's answers with the cause, in Markdown. May be empty.
     std::vector<IncidentFault> faults = {};

@@ -16,7 +16,7 @@ using DesignAction = std::variant<DesignEdit, LabCommand>;
 /// The design of a running lab, and what an editor shows about it.
 struct DesignState {
     ClusterDesign design;
-    std::vector<NodeSpec> nodes; ///< Those of the design, and their stand-ins.
+    std::vector<NodeSpec> nodes; ///< Those of the design, and their mocks.
     std::optional<DesignAction> nextUndo = {}, nextRedo = {};
     std::size_t undoCount = 0;
     bool runsFaster = false; ///< True if a timing preset shortens the intervals of the design.

@@ -145,9 +145,9 @@ class CalmViewTest : public QObject {
                 namesPage ? lab::findCardButton("{{do " + action.verb + " node}}") : std::optional<lab::CardButton>();
             const bool isPageOffered =
                 lab::isRevealed(stage.calm, Tabs) || stage.page.empty() || (button && button->page == stage.page);
-            const bool needsStory = action.verb == "events" || action.verb == "samples";
+            const bool needsTimeline = action.verb == "events" || action.verb == "samples";
             if ((lab::faultNamed(action.verb) && !lab::isRevealed(stage.calm, Faults)) ||
-                (namesPage && !isPageOffered) || (needsStory && !lab::isRevealed(stage.calm, Story)))
+                (namesPage && !isPageOffered) || (needsTimeline && !lab::isRevealed(stage.calm, Story)))
                 out << action.verb.c_str();
         }
         return out;

@@ -3,7 +3,7 @@
 
 #include "app/lab_window.h"
 #include "gui/views/evidence/evidence_view.h"
-#include "gui/views/sequence/step_story_panel.h"
+#include "gui/views/sequence/step_timeline_panel.h"
 #include "gui/workspace/panes/caption_strip.h"
 #include "support/registry.h"
 #include "support/shared_drill_runs.h"
@@ -62,7 +62,7 @@ private Q_SLOTS:
         QCOMPARE(view.snapshot()->now, held);
         QCOMPARE(countHolders(), 1U);
         QVERIFY(view.state().highlightedNodes.contains("balancer"));
-        QVERIFY(lab.page().findChild<StepStoryPanel*>()->view()->shownUntil() <= passed);
+        QVERIFY(lab.page().findChild<StepTimelinePanel*>()->view()->shownUntil() <= passed);
         const auto* banner = lab.page().findChild<CaptionStrip*>();
         QVERIFY2(banner->sentence().contains(QRegularExpression("when this step passed, at [0-9:.]+")),
             qPrintable(banner->sentence()));
@@ -95,9 +95,9 @@ private Q_SLOTS:
         QVERIFY(student.waitFor(showsCopy));
         QCOMPARE(view.state().cards.at("webhook").phone->firingCount, 3);
         QVERIFY(lab.page().findChild<CaptionStrip*>()->sentence().contains("copy of your cluster, in the drill “All"));
-        const auto stories = lab.page().findChild<StepStoryPanel*>()->findChildren<StepStoryView*>();
-        QVERIFY(stories.size() == 2 && !stories.first()->isVisible() && !view.offersWhy());
-        QCOMPARE(stories.last()->shownUntil(), view.snapshot()->now);
+        const auto timelines = lab.page().findChild<StepTimelinePanel*>()->findChildren<StepTimelineView*>();
+        QVERIFY(timelines.size() == 2 && !timelines.first()->isVisible() && !view.offersWhy());
+        QCOMPARE(timelines.last()->shownUntil(), view.snapshot()->now);
         lab.pictures("moment-of-copy");
         student.click(student.find("showPresent"));
         QVERIFY(!showsCopy());
@@ -148,7 +148,7 @@ private Q_SLOTS:
                     shown.highlightedNodes == held.highlightedNodes,
                 qPrintable(QString("step %1").arg(index + 1)));
             QCOMPARE(describeLanes(), picture.lanes);
-            QVERIFY(lab.page().findChild<StepStoryPanel*>()->view()->shownUntil() <= picture.decidedAt);
+            QVERIFY(lab.page().findChild<StepTimelinePanel*>()->view()->shownUntil() <= picture.decidedAt);
         }
     }
 };

@@ -2,7 +2,7 @@
 // start a step until the guide shows that step.
 
 #include "app/lab_window.h"
-#include "gui/views/sequence/step_story_view.h"
+#include "gui/views/sequence/step_timeline_view.h"
 #include "gui/views/story/story_page.h"
 #include "gui/workspace/panes/lab_panes.h"
 #include "gui/workspace/runs/variations.h"
@@ -62,7 +62,7 @@ private Q_SLOTS:
         QCOMPARE(QApplication::focusWidget()->accessibleName(), QStringLiteral("--cluster.peer-timeout 5s"));
         const auto* view = lab.page().variations()->view();
         QCOMPARE(view->topologyView()->state().findCard("webhook")->phone->receivedCount, 2);
-        QVERIFY(!view->story()->placedItems().empty());
+        QVERIFY(!view->timeline()->placedItems().empty());
         QVERIFY(!lab.page().topology()->isVisible());
         lab.pictures(QStringLiteral("variation-slider"));
         lab.window().resize(1366, 768);
@@ -133,7 +133,7 @@ private Q_SLOTS:
         student.rest();
         lab.picture(QStringLiteral("variation-why"));
         student.click(student.find(QStringLiteral("variationCloseWhy")));
-        QVERIFY(!why->isVisible() && view->story()->isVisible());
+        QVERIFY(!why->isVisible() && view->timeline()->isVisible());
 
         student.key(Qt::Key_Escape);
         QVERIFY(!view->isVisible() && lab.page().topology()->isVisible());

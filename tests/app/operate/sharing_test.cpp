@@ -14,7 +14,7 @@
 #include "gui/shell/opening/link_controller.h"
 #include "gui/teach/classroom/class_host.h"
 #include "gui/teach/classroom/student/student_session.h"
-#include "gui/views/timeline/time_line.h"
+#include "gui/views/time_controls/time_controls.h"
 #include "gui/workspace/panes/rewind_controller.h"
 #include "gui/workspace/recordings/recording_page.h"
 #include "lab/journal/replay.h"
@@ -266,7 +266,7 @@ private Q_SLOTS:
         QCOMPARE(rewind->playhead().moment() - rewind->playhead().labStart(), finding.storyStart);
         QCOMPARE(std::size_t(window().findChildren<QWidget*>("storyMoment").size()), finding.story.size());
         m_lab->picture("link-finding");
-        Q_EMIT rewind->timeLine()->branchRequested();
+        Q_EMIT rewind->timeControls()->branchRequested();
         QVERIFY(window().isInLab() && waitUntilCaughtUp() && labelText("linkState").startsWith("Opened from a link"));
         QCOMPARE(journalAndPosition().second.at, finding.storyStart);
         QCOMPARE(allSettings(), before);

@@ -7,8 +7,8 @@
 #include "gui/views/events/events_panel.h"
 #include "gui/views/sequence/sequence_page.h"
 #include "gui/views/sequence/sequence_view.h"
-#include "gui/views/timeline/time_bar.h"
-#include "gui/views/timeline/time_line.h"
+#include "gui/views/time_controls/time_bar.h"
+#include "gui/views/time_controls/time_controls.h"
 #include "gui/views/topology/node_table.h"
 #include "gui/workspace/panes/bottom_pane.h"
 #include "gui/workspace/panes/rewind_controller.h"
@@ -189,7 +189,7 @@ private:
 
     void dragPlayheadTo(Time to)
     {
-        auto* bar = rewind().timeLine()->bar();
+        auto* bar = rewind().timeControls()->bar();
         const QPoint from(bar->width() - 4, 24), target(qRound(bar->xOf(to)), 24);
         QTest::mousePress(bar, Qt::LeftButton, {}, from);
         QMouseEvent move(QEvent::MouseMove, target, bar->mapToGlobal(target), Qt::NoButton, Qt::LeftButton, {});

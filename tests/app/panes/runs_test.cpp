@@ -4,7 +4,7 @@
 #include "gui/teach/present/presentation_windows.h"
 #include "gui/teach/present/presenter.h"
 #include "gui/teach/present/projector_view.h"
-#include "gui/views/timeline/time_line.h"
+#include "gui/views/time_controls/time_controls.h"
 #include "gui/workspace/panes/rewind_controller.h"
 #include "gui/workspace/recordings/recording_page.h"
 #include "gui/workspace/runs/branch_controller.h"

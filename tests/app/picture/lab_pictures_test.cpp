@@ -12,7 +12,7 @@
 #include "gui/teach/present/presentation_windows.h"
 #include "gui/teach/present/presenter.h"
 #include "gui/teach/present/projector_view.h"
-#include "gui/views/sequence/step_story_panel.h"
+#include "gui/views/sequence/step_timeline_panel.h"
 #include "gui/workspace/panes/bottom_pane.h"
 #include "gui/workspace/panes/caption_strip.h"
 #include "support/registry.h"

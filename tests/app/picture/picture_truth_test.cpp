@@ -1,6 +1,6 @@
-// Solves every lab in simulation, and compares cards, phones and the story with what the nodes' HTTP APIs report. It
-// compares at the end of every step, at every event of the story, and when a notification log entry arrives.
-// The same run shows whether the cards tell the lab's story, and whether the picture fits its space.
+// Solves every lab in simulation, and compares cards, phones and the timeline with what the nodes' HTTP APIs report. It
+// compares at the end of every step, at every event of the timeline, and when a notification log entry arrives.
+// The same run shows whether the cards tell the lab's timeline, and whether the picture fits its space.
 // Further runs make random mistakes: HALAB_SEEDS=20 plays every lab with 20 seeds, from HALAB_SEED on.
 
 #include "app/guide/mistake_maker.h"
@@ -12,7 +12,7 @@
 #include "common/node_state/state_history.h"
 #include "common/node_state/state_texts.h"
 #include "host/vocabulary.h"
-#include "lab/words/step_story.h"
+#include "lab/words/step_timeline.h"
 #include "support/registry.h"
 #include "support/shared_drill_runs.h"
 #include "support/sweep.h"
@@ -60,16 +60,16 @@ class PictureTruthTest : public QObject {
     /// The views' data for one run.
     struct Picture {
         StateHistory history;
-        lab::StoryBuilder story;
+        lab::StepTimelineBuilder timeline;
         std::map<std::string, std::vector<Time>> starts;
 
         /// Compares the running waits and notifications in an Alertmanager's row with the status of its alerts.
-        QStringList findStoryContradictions(const std::string& node, const model::HeldAlerts& alerts, Time at) const
+        QStringList findTimelineContradictions(const std::string& node, const model::HeldAlerts& alerts, Time at) const
         {
-            using Kind = lab::StoryBlock::Kind;
+            using Kind = lab::TimelineBlock::Kind;
             using enum model::AlertPhase;
             std::set<Kind> running;
-            for (const auto& block : story.blocks(zeroTime, at))
+            for (const auto& block : timeline.blocks(zeroTime, at))
                 if (block.node == node && block.isOpen())
                     running.insert(block.kind);
             const auto holds = [&](const std::set<model::AlertPhase>& phases) {
@@ -112,16 +112,17 @@ class PictureTruthTest : public QObject {
             }
             if (const auto phone = state.cards[node.name].phone)
                 out = QStringList(phone->firingCount, "firing") + QStringList(phone->resolvedCount, "resolved");
-            using enum lab::StoryBlock::Kind;
-            const auto inStory = std::ranges::count_if(story.blocks(zeroTime, at), [&](const lab::StoryBlock& block) {
-                return block.node == node.name && block.from >= start &&
-                    (block.kind == Received || (block.isOpen() && (block.kind == Pending || block.kind == Firing)));
-            });
+            using enum lab::TimelineBlock::Kind;
+            const auto inTimeline =
+                std::ranges::count_if(timeline.blocks(zeroTime, at), [&](const lab::TimelineBlock& block) {
+                    return block.node == node.name && block.from >= start &&
+                        (block.kind == Received || (block.isOpen() && (block.kind == Pending || block.kind == Firing)));
+                });
             out.sort();
             if (node.kind == lab::NodeKind::Alertmanager && alerts)
-                out << findStoryContradictions(node.name, *alerts, at);
-            if (node.kind != lab::NodeKind::Alertmanager && inStory != out.size())
-                out << QString("but %1 in the story").arg(inStory);
+                out << findTimelineContradictions(node.name, *alerts, at);
+            if (node.kind != lab::NodeKind::Alertmanager && inTimeline != out.size())
+                out << QString("but %1 in the story").arg(inTimeline);
             return out.join(", ");
         }
     };
@@ -281,7 +282,7 @@ private Q_SLOTS:
             if (seed == 0 && m_expectedCardTexts.contains(name))
                 cardTexts << cardTextsOf(picture.history, snapshot);
             for (const auto& event : events) {
-                picture.story.onEvent(event);
+                picture.timeline.onEvent(event);
                 if (event.kind == kind::nodeStarted)
                     picture.starts[event.node].push_back(event.at);
             }

@@ -1,7 +1,7 @@
 // Tests the way that a design lights for an alert, a receiver, a job or an inhibition, and its sentence.
 
 #include "base/text.h"
-#include "cluster/design/stand_ins.h"
+#include "cluster/design/mocks.h"
 #include "convert/alert_ways.h"
 #include "convert/design_routing.h"
 #include "support/design_texts.h"
@@ -20,7 +20,7 @@ class AlertWaysTest : public QObject {
         for (const QString& edit : edits.split(u'|', Qt::SkipEmptyParts))
             if (const auto result = applyDesignEdit(design, test::parseFormEdit(edit)); !result)
                 qFatal("%s", result.error().message.c_str());
-        return {design, withStandIns(design.nodes, design.site),
+        return {design, withMocks(design.nodes, design.site),
             std::make_shared<const exports::AlertRouting>(convert::evaluateRouting(design))};
     }
 

@@ -1,4 +1,4 @@
-// Tests converting a deployment into a lab cluster: every server runs, an alert reaches the stand-in exactly once, and
+// Tests converting a deployment into a lab cluster: every server runs, an alert reaches the mock exactly once, and
 // the generated folder can be checked and exported.
 
 #include "convert/cluster.h"

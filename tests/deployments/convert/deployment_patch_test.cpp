@@ -144,7 +144,7 @@ private Q_SLOTS:
         QVERIFY2(patch.contains("+- alert: Down") && !patch.contains("alerts.yml"), qPrintable(patch));
     }
 
-    void linkToStandInHasItsRealAddress()
+    void linkToMockHasItsRealAddress()
     {
         auto files = makeProject(" [--config.file=/c/a.yml, '--web.listen-address=:9193']");
         files["conf/p.yml"] +=

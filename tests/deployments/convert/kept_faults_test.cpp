@@ -373,7 +373,7 @@ private Q_SLOTS:
         QVERIFY2(message.contains("another node of this lab") && message.contains("all or udp"), qPrintable(message));
     }
 
-    void standInsCauseNoFalseAlerts()
+    void mocksCauseNoFalseAlerts()
     {
         auto texts = DeploymentBuilder{}.connectAll().texts();
         texts.at("eye/prometheus.yml") +=

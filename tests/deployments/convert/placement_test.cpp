@@ -23,12 +23,12 @@ using Nodes = std::vector<lab::NodeSpec>;
 
 /// Formats the nodes per machine, e.g. "zone-a/node-1: horn-0 bell-0?!; …". "?" marks a node that may share its
 /// machine. "!" marks a node without a volume. "-" stands for no machine. Lists only Prometheus and Alertmanager nodes
-/// unless `withStandIns` is true.
-std::string formatPlacement(const Nodes& nodes, const lab::Site& site, bool withStandIns = false)
+/// unless `withMocks` is true.
+std::string formatPlacement(const Nodes& nodes, const lab::Site& site, bool withMocks = false)
 {
     std::map<std::string, std::string> placement;
     for (const auto& node : nodes) {
-        if (!withStandIns && node.kind != lab::NodeKind::Prometheus && node.kind != lab::NodeKind::Alertmanager)
+        if (!withMocks && node.kind != lab::NodeKind::Prometheus && node.kind != lab::NodeKind::Alertmanager)
             continue;
         const auto* machine = site.machine(node.machine);
         const std::string zone = machine != nullptr && !machine->zone.empty() ? machine->zone + "/" : "";
@@ -248,7 +248,7 @@ private Q_SLOTS:
         QCOMPARE(exercise->text.contains("different machines"), isDoubted);
     }
 
-    void standInsBelongToTheMachineAtTheirAddress()
+    void mocksBelongToTheMachineAtTheirAddress()
     {
         using namespace placement_test;
         const auto texts = twoMachinePackageFiles(

@@ -1,7 +1,7 @@
 // Tests that alternative definitions of one stack are not merged, and that a deploy script selects among them.
 
 #include "base/text.h"
-#include "cluster/design/stand_in_nodes.h"
+#include "cluster/design/mock_nodes.h"
 #include "convert/selection.h"
 #include "convert/server_node.h"
 #include "lint/linter.h"

@@ -99,8 +99,8 @@ private Q_SLOTS:
             QVERIFY2(!name.ends_with(".yaml") || yaml::load(text, name, yaml::Dialect::GoV2), text.c_str());
     }
 
-    void doesNotReplaceUserServiceWithStandIn_data() { addRowPerTarget(); }
-    void doesNotReplaceUserServiceWithStandIn()
+    void doesNotReplaceUserServiceWithMock_data() { addRowPerTarget(); }
+    void doesNotReplaceUserServiceWithMock()
     {
         QFETCH(QString, target);
         const auto result =
@@ -160,7 +160,7 @@ private Q_SLOTS:
         QVERIFY2(allText.find("\nprometheus:\n  enabled: false\n") != std::string::npos, allText.c_str());
     }
 
-    void addsWebhookStandInOnlyIfUsed()
+    void addsWebhookMockOnlyIfUsed()
     {
         const std::string prometheus = "scrape_configs: []\n";
         const auto readmeOf = [](const exports::ExportResult& result) { return textsOf(result).at("README.md"); };

@@ -104,12 +104,12 @@ private Q_SLOTS:
         QCOMPARE(count, 4U); // install, restart, reload, disable
     }
 
-    void trialAdmitsStandIns_data()
+    void trialAdmitsMocks_data()
     {
         QTest::addColumn<std::string>("target");
         QTest::addColumn<std::string>("notifications");
         QTest::addColumn<std::string>("heartbeat");
-        QTest::addColumn<QString>("untried"); // why the test alert's receiver and the heartbeat's have stand-ins
+        QTest::addColumn<QString>("untried"); // why the test alert's receiver and the heartbeat's have mocks
         const auto row = [](const char* name, const char* target, const char* notifications, const char* heartbeat,
                              const char* untried) {
             QTest::newRow(name) << std::string(target) << std::string(notifications) << std::string(heartbeat)
@@ -128,7 +128,7 @@ private Q_SLOTS:
         row("a machine's loopback", "debian", "http://localhost:5001/", secretUrl, "^\\|$");
         row("secret URLs", "operator", secretUrl, "https://hc-ping.com/Kq7Zt2Lm9Xw5", "^\\|$");
     }
-    void trialAdmitsStandIns()
+    void trialAdmitsMocks()
     {
         QFETCH(const std::string, target);
         QFETCH(const std::string, notifications);

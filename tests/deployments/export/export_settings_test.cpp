@@ -132,7 +132,7 @@ private Q_SLOTS:
                 "https://east.example/ https://west.example/");
     }
 
-    static void leavesOutStandInJobOfChart()
+    static void leavesOutMockJobOfChart()
     {
         const auto exported =
             exportFiles({{"up.sh", "helm install quay prometheus-community/prometheus -f quay.yaml\n"},

@@ -5,7 +5,7 @@
 #include "host/vocabulary.h"
 #include "lab/support.h"
 #include "lab/words/event_text.h"
-#include "lab/words/story_block.h"
+#include "lab/words/timeline_block.h"
 #include "support/registry.h"
 
 #include <QFile>
@@ -79,16 +79,16 @@ private Q_SLOTS:
     }
 
     /// An event without a brief text would appear as an empty block on the step's timeline.
-    void storyEventsHaveBriefText()
+    void timelineEventsHaveBriefText()
     {
-        int storyKindCount = 0;
+        int timelineKindCount = 0;
         for (const auto& [kind, texts] : eventTemplates()) {
-            const bool isInStory =
-                storyKindOf(makeTestEvent(kind.data(), {{"by", std::string("student")}})).has_value();
-            QVERIFY2(!isInStory || !texts.brief.empty(), kind.data());
-            storyKindCount += isInStory;
+            const bool isInTimeline =
+                timelineKindOf(makeTestEvent(kind.data(), {{"by", std::string("student")}})).has_value();
+            QVERIFY2(!isInTimeline || !texts.brief.empty(), kind.data());
+            timelineKindCount += isInTimeline;
         }
-        QVERIFY(storyKindCount > 20);
+        QVERIFY(timelineKindCount > 20);
     }
 
     /// The brackets and braces in every event's text templates must be balanced. An unclosed bracket would swallow the

@@ -249,7 +249,7 @@ private Q_SLOTS:
         QVERIFY(share::isFromLink(options) && !share::isFromLink({.labFolder = test::sampleLinkLabsDir() + "/ghost"}));
         QCOMPARE(replay(replayed->journal, replayed->position, options).value()->world().trace().digest(),
             replayed->traceDigest);
-        QCOMPARE(notified, std::string("r")); // the stand-in for the missing file, and not "hook"
+        QCOMPARE(notified, std::string("r")); // the mock for the missing file, and not "hook"
     }
 
     /// Opening a link to a point in a run must reproduce the run's event trace exactly, even in another language.

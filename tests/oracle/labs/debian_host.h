@@ -25,7 +25,7 @@ public:
             QDir().mkpath(path(folder));
         for (const QString name : {"prometheus", "promtool", "prometheus-alertmanager", "amtool"})
             QFile::link(findInstalledProgram(name), path("usr/bin/" + name));
-        // Without the stand-in, the commands would reach this machine's own systemctl.
+        // Without the mock, the commands would reach this machine's own systemctl.
         if (!QFile::copy(qEnvironmentVariable("HALAB_SOURCE_DIR") + "/tests/oracle/labs/systemctl.sh",
                 path("usr/bin/systemctl")) ||
             !QFileInfo(path("usr/bin/systemctl")).isExecutable())

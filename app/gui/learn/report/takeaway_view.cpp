@@ -5,7 +5,7 @@
 #include "gui/kit/widgets/widget_factories.h"
 #include "gui/learn/guide/card_panels.h"
 #include "gui/views/lanes/lane_view.h"
-#include "gui/views/sequence/story_rows.h"
+#include "gui/views/sequence/timeline_rows.h"
 
 #include <QBoxLayout>
 
@@ -31,7 +31,7 @@ QWidget* makeRunPanel(const TakeawayCard::Run& run, QWidget* parent)
     result->setHidden(result->text().isEmpty());
     Lanes lanes{.labStart = run.labStart, .from = run.from, .to = run.to};
     for (const auto& row : run.rows)
-        lanes.rows.push_back(makeStoryLane(row, run.from, run.to));
+        lanes.rows.push_back(makeTimelineLane(row, run.from, run.to));
     auto* view = new LaneView(panel);
     view->setAccessibleName(title->text());
     view->setLanes(std::move(lanes));

@@ -3,7 +3,7 @@
 #include "base/i18n.h"
 #include "base/text.h"
 #include "cluster/design/cluster_design.h"
-#include "cluster/design/stand_ins.h"
+#include "cluster/design/mocks.h"
 #include "cluster/nodes/faults.h"
 #include "cluster/nodes/kinds.h"
 #include "gui/kit/widgets/text/display_text.h"
@@ -152,7 +152,7 @@ QString describeFurtherRemovals(const lab::DesignState& state, const lab::Design
              const std::string& name : lab::listDesignParts(state.design, kind))
             if (!std::ranges::contains(left, name))
                 names << describeDesignPart({.kind = kind, .name = name});
-    const auto linksLeft = lab::listDesignLinks(lab::withStandIns(after.nodes, after.site));
+    const auto linksLeft = lab::listDesignLinks(lab::withMocks(after.nodes, after.site));
     for (const lab::DesignLink& link : deleted ? lab::listDesignLinks(state.nodes) : std::vector<lab::DesignLink>())
         if (!std::ranges::contains(linksLeft, link) &&
             !(link.layer == deleted->layer && link.touches(deleted->from) && link.touches(deleted->to)))

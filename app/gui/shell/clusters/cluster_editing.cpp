@@ -143,7 +143,7 @@ RoutingPtr ClusterEditing::routing()
 
 QString ClusterEditing::describeLossesOf(const lab::DesignEdit& edit)
 {
-    // A gesture on a stand-in edits the job or the receiver behind it.
+    // A gesture on a mock edits the job or the receiver behind it.
     const bool editsPart = edit.verb == lab::DesignEdit::moveRoute || edit.verb == lab::DesignEdit::removePart ||
         std::ranges::any_of(m_state.nodes, [&](const lab::NodeSpec& node) {
             return !node.plays.empty() &&

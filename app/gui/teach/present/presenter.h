@@ -89,7 +89,7 @@ public:
     bool isRunning() const { return m_isAdvancing && isAtEnd() && !talkPage() && !m_return; }
     /// Returns true if the last scene of the demo, or of its talk, is shown.
     bool isOver() const;
-    const lab::StoryBuilder& story() const { return m_story; }
+    const lab::StepTimelineBuilder& timeline() const { return m_timeline; }
     const Lesson& lesson() const { return m_lesson; }
     bool isBlack() const { return m_isBlack; }
     qreal zoomFactor() const { return m_zoom; }
@@ -154,7 +154,7 @@ private:
     TalkNavigator* m_talk = nullptr;
     Lesson m_lesson;
     SceneFrameBuilder m_builder;
-    lab::StoryBuilder m_story;
+    lab::StepTimelineBuilder m_timeline;
     QList<SceneFrame> m_frames;
     int m_shownIndex = -1;
     /// The index of the first frame that still follows the paused lab while its messages settle.

@@ -16,7 +16,7 @@ namespace halab::app {
 void Presenter::onOpened()
 {
     m_builder = {};
-    m_story.clear();
+    m_timeline.clear();
     m_latestEventCaption.clear();
     m_lastSceneNumber = 0;
     m_engineStep.reset();
@@ -41,7 +41,7 @@ void Presenter::addEvents(const std::vector<Event>& events)
 {
     m_builder.addEvents(events);
     for (const auto& event : events) {
-        m_story.onEvent(event);
+        m_timeline.onEvent(event);
         if (const auto caption = lab::findEventCaption(event); caption && m_lastSceneNumber > 0)
             m_latestEventCaption = caption->text;
     }
@@ -102,7 +102,7 @@ void Presenter::onSnapshot(const lab::SnapshotPtr& snapshot)
 
 SceneFrame Presenter::buildFrame(const lab::Scene& scene) const
 {
-    auto frame = m_builder.build(makePlayedScene(scene, m_liveSnapshot, m_history, m_story), m_history);
+    auto frame = m_builder.build(makePlayedScene(scene, m_liveSnapshot, m_history, m_timeline), m_history);
     frame.messages = m_messages;
     frame.invitesAudience =
         scene.number == 1 && scene.kind == lab::Scene::Kind::Opening && !(m_talk && m_talk->hasPages());

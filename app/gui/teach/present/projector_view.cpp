@@ -23,21 +23,21 @@ ProjectorView::ProjectorView(LabController& controller, Presenter& presenter)
     : m_presenter(presenter)
     , m_scene(new SceneView(this))
     , m_pairView(new NodeComparisonView(controller, m_scene))
-    , m_story(new LaneView(m_scene))
+    , m_timeline(new LaneView(m_scene))
     , m_audienceButton(makeAudienceButton(presenter, this))
 {
     constexpr int cursorHideDelayMs = 2000;
     setObjectName(QStringLiteral("projector"));
     setWindowTitle(tr("HA Lab: projector"));
     setFocusPolicy(Qt::StrongFocus);
-    for (auto* page : std::initializer_list<QWidget*>{m_pairView, m_story}) {
+    for (auto* page : std::initializer_list<QWidget*>{m_pairView, m_timeline}) {
         page->setMinimumSize(1, 1);
         page->setFocusPolicy(Qt::NoFocus); // key presses control the demo
         page->hide();
     }
-    m_story->setAttribute(Qt::WA_TransparentForMouseEvents); // a click on it advances the demo
-    m_story->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
-    m_story->setVerticalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
+    m_timeline->setAttribute(Qt::WA_TransparentForMouseEvents); // a click on it advances the demo
+    m_timeline->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
+    m_timeline->setVerticalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     connectTopology();
     m_hideCursorTimer.setSingleShot(true);
     m_hideCursorTimer.setInterval(cursorHideDelayMs);
@@ -86,7 +86,7 @@ void ProjectorView::setPair(const std::optional<ProjectorContent>& pair)
         m_pairView->showComparison({}, nullptr); // forces a reload next time, as the files may have changed
     m_scene->setReplacement(!pair     ? nullptr
             : pair->overview == None  ? static_cast<QWidget*>(m_pairView)
-            : pair->overview == Story ? static_cast<QWidget*>(m_story)
+            : pair->overview == Story ? static_cast<QWidget*>(m_timeline)
                                       : topologyView());
     showFrame();
 }
@@ -101,12 +101,12 @@ void ProjectorView::showFrame()
     if (!m_pair || !frame.snapshot)
         return;
     m_pairView->setFontPixels(qRound(m_scene->fontPixels()));
-    m_story->setFontPixels(qRound(m_scene->fontPixels()));
+    m_timeline->setFontPixels(qRound(m_scene->fontPixels()));
     if (m_pair->overview == ProjectorContent::Overview::None)
         m_pairView->showComparison(*m_pair, frame.snapshot);
     if (m_pair->overview == ProjectorContent::Overview::Story)
-        m_story->setLanes(makeSceneStoryLanes(
-            selectSceneStory({.step = frame.scene.step}, *frame.snapshot, m_presenter.story()), *frame.snapshot));
+        m_timeline->setLanes(makeSceneTimelineLanes(
+            selectSceneTimeline({.step = frame.scene.step}, *frame.snapshot, m_presenter.timeline()), *frame.snapshot));
 }
 
 /// Offers the button on the first pages, unless the address is shown already.

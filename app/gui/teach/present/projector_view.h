@@ -59,7 +59,7 @@ private:
     Presenter& m_presenter;
     SceneView* m_scene;
     NodeComparisonView* m_pairView;
-    LaneView* m_story;
+    LaneView* m_timeline;
     QPushButton* m_audienceButton;
     std::optional<ProjectorContent> m_pair; ///< See setPair().
     QTimer m_hideCursorTimer;

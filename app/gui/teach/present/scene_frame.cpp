@@ -1,7 +1,7 @@
 #include "gui/teach/present/scene_frame.h"
 
 #include "common/plain_text.h"
-#include "gui/views/sequence/story_rows.h"
+#include "gui/views/sequence/timeline_rows.h"
 
 #include <algorithm>
 #include <utility>
@@ -34,11 +34,11 @@ classroom::PollQuestion makePollQuestion(const lab::SceneQuestion& question)
     return out;
 }
 
-Lanes makeSceneStoryLanes(const SceneStory& story, const lab::Snapshot& snapshot)
+Lanes makeSceneTimelineLanes(const SceneTimeline& timeline, const lab::Snapshot& snapshot)
 {
-    Lanes out{.labStart = snapshot.startedAt, .from = story.period.from, .to = story.period.to};
-    for (const auto& row : story.rows)
-        out.rows.push_back(makeStoryLane(row, out.from, snapshot.now));
+    Lanes out{.labStart = snapshot.startedAt, .from = timeline.period.from, .to = timeline.period.to};
+    for (const auto& row : timeline.rows)
+        out.rows.push_back(makeTimelineLane(row, out.from, snapshot.now));
     return out;
 }
 
@@ -84,7 +84,7 @@ SceneFrame SceneFrameBuilder::build(PlayedScene played, const StateHistory& hist
     if (std::ranges::all_of(frame.lanes.rows, [](const Lane& row) { return row.samples.empty(); }))
         frame.lanes.legend.clear();
     if (frame.scene.subject == lab::SceneSubject::Story)
-        frame.lanes = makeSceneStoryLanes(frame.story, *frame.snapshot);
+        frame.lanes = makeSceneTimelineLanes(frame.timeline, *frame.snapshot);
     return frame;
 }
 

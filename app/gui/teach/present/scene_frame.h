@@ -25,7 +25,7 @@ struct RoomNotice {
 /// Everything that a SceneView needs to draw one scene. It stays valid when the lab moves on or ends.
 struct SceneFrame : PlayedScene {
     std::vector<MovingGlyph> messages = {}; ///< Messages that are frozen in flight.
-    Lanes lanes = {}; ///< For a scene that shows the story, samples or pods.
+    Lanes lanes = {}; ///< For a scene that shows the timeline, samples or pods.
     /// How many students gave each answer, by a choice's ID or by a number. Empty if no votes are shown.
     QMap<QString, int> votes = {};
     RoomNotice room = {};
@@ -47,7 +47,7 @@ std::vector<lab::SceneQuestion> answeredQuestionsOf(const lab::Scene& scene);
 classroom::PollQuestion makePollQuestion(const lab::SceneQuestion& question);
 
 /// Returns the timeline of `story`, which ends at the time of `snapshot`.
-Lanes makeSceneStoryLanes(const SceneStory& story, const lab::Snapshot& snapshot);
+Lanes makeSceneTimelineLanes(const SceneTimeline& timeline, const lab::Snapshot& snapshot);
 
 /// Follows a run's events, to add the samples and pods to its scenes.
 class SceneFrameBuilder {

@@ -5,7 +5,7 @@
 #include "gui/session/event_text.h"
 #include "host/vocabulary.h"
 #include "lab/words/event_text.h"
-#include "lab/words/story_block.h"
+#include "lab/words/timeline_block.h"
 #include "tracking/event_fields.h"
 
 #include <QCoreApplication>
@@ -46,7 +46,7 @@ bool isProbe(const std::string& message)
 
 /// Returns the sequence diagram's label for an Alertmanager's decision whether to notify. The label is "sent: no log
 /// entry found" if the Alertmanager waited for its peers and then sent the group's first notification. Otherwise it is
-/// the label of the step's story.
+/// the label of the step's timeline.
 QString decisionText(const Event& event, const std::optional<Event>& flush)
 {
     const bool isAfterWait = field::position(event) > 0 && event.reason == reason::firstNotification;

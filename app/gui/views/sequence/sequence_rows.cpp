@@ -2,10 +2,10 @@
 
 #include "cluster/picture/plan.h"
 #include "common/lab_time.h"
-#include "common/node_state/story_part.h"
+#include "common/node_state/timeline_part.h"
 #include "gui/kit/widgets/text/display_text.h"
 #include "gui/views/sequence/sequence_view.h"
-#include "gui/views/sequence/story_rows.h"
+#include "gui/views/sequence/timeline_rows.h"
 
 #include <map>
 
@@ -75,7 +75,7 @@ std::vector<Lane> makeSequenceRows(
         if (source.kind == SequenceItem::Kind::LinkCut) {
             row = rowByName.try_emplace(source.node + '\n' + source.peer, rows.size()).first;
             if (row->second == rows.size())
-                rows.push_back(makeStoryLane({.node = source.node, .peer = source.peer, .blocks = {}}, from, now));
+                rows.push_back(makeTimelineLane({.node = source.node, .peer = source.peer, .blocks = {}}, from, now));
         }
         rows[row->second].items.emplace_back(makeSequenceItem(source, now)).senderRow =
             isMessage ? int(sender->second) : -1;

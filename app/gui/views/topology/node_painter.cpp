@@ -151,7 +151,7 @@ bool NodePainter::covers(const lab::NodeView& view, const QRectF& area) const
 QRectF NodePainter::addressBox(const lab::NodeView& view) const
 {
     const QRectF footer = m_topology.footerOf(view).adjusted(m_cardStyle.em() / 2, 0, 0, 0);
-    if (footer.isEmpty() || !view.standsInFor.empty()) // the address of a stand-in means nothing to the design
+    if (footer.isEmpty() || !view.standsInFor.empty()) // the address of a mock means nothing to the design
 
         return {};
     const auto fitted = fittedName(addressTextOf(view), m_cardStyle.font(addressFontScale), footer.width());

@@ -22,7 +22,7 @@ struct CardTexts {
     QString shortPill = {};
 };
 CardTexts cardTexts(const lab::NodeView& node);
-/// Returns the tags on the edge of a card. A stand-in shows its destination instead, and the table has its routes.
+/// Returns the tags on the edge of a card. A mock shows its destination instead, and the table has its routes.
 QString cardTagsText(const lab::NodeView& node);
 
 /// A text and font that have been adjusted to fit a given width.

@@ -63,10 +63,10 @@ BottomPane::BottomPane(QWidget* parent)
     applyTheme();
 }
 
-void BottomPane::setTimeLine(QWidget* timeLine)
+void BottomPane::setTimeControls(QWidget* timeControls)
 {
-    m_timeLine = timeLine;
-    m_column->addWidget(timeLine);
+    m_timeControls = timeControls;
+    m_column->addWidget(timeControls);
 }
 
 void BottomPane::setStatusBar(QWidget* statusBar)
@@ -198,7 +198,7 @@ int BottomPane::requestedHeight() const
     if (!page || page->heightEm <= 0 || isBlank())
         return 0;
     int height = qRound(page->heightEm * Theme::letter());
-    for (const auto* bar : {m_header, m_statusBar, m_timeLine})
+    for (const auto* bar : {m_header, m_statusBar, m_timeControls})
         height += bar && !bar->isHidden() ? bar->sizeHint().height() : 0;
     return height;
 }
@@ -207,9 +207,9 @@ void BottomPane::setMaximized(bool isMaximized) { m_maximizeButton->setChecked(i
 
 bool BottomPane::isMaximized() const { return m_maximizeButton->isChecked(); }
 
-void BottomPane::setCollapsesTimeLine(bool on)
+void BottomPane::setCollapsesTimeControls(bool on)
 {
-    m_collapsesTimeLine = on;
+    m_collapsesTimeControls = on;
     updateLayout();
 }
 
@@ -239,7 +239,7 @@ void BottomPane::updateLayout()
         m_displayMode == DisplayMode::SinglePage || (m_displayMode == DisplayMode::Full && !m_isCollapsed);
     const bool hasPage = hasRoom && !isBlank();
     setLook(this, "look", isBlank() ? QStringLiteral("blank") : QString());
-    m_header->setVisible(m_displayMode != DisplayMode::TimeLineOnly && !isBlank());
+    m_header->setVisible(m_displayMode != DisplayMode::TimeControlsOnly && !isBlank());
     for (auto* control : std::initializer_list<QWidget*>{m_tabs, m_maximizeButton, m_collapseButton})
         control->setVisible(m_displayMode == DisplayMode::Full);
     m_stack->setVisible(hasPage);
@@ -257,9 +257,9 @@ void BottomPane::updateLayout()
     constexpr int singlePageHeightMinEm = 19;
     const bool isCramped =
         m_displayMode == DisplayMode::SinglePage && height() < singlePageHeightMinEm * Theme::letter();
-    if (m_timeLine)
-        m_timeLine->setVisible(m_hasDetails && !isCramped &&
-            !(m_collapsesTimeLine && m_isCollapsed && m_displayMode == DisplayMode::Full) &&
+    if (m_timeControls)
+        m_timeControls->setVisible(m_hasDetails && !isCramped &&
+            !(m_collapsesTimeControls && m_isCollapsed && m_displayMode == DisplayMode::Full) &&
             !(hasPage && current && current->isLiveOnly));
     if (m_statusBar)
         m_statusBar->setVisible(

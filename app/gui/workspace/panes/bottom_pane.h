@@ -36,9 +36,9 @@ public:
 
     explicit BottomPane(QWidget* parent = nullptr);
 
-    /// Places the widget `timeLine` below the pane's current page, and takes ownership. The widget belongs to the
+    /// Places the widget `timeControls` below the pane's current page, and takes ownership. The widget belongs to the
     /// detailed view, which setHasDetails() switches on and off.
-    void setTimeLine(QWidget* timeLine);
+    void setTimeControls(QWidget* timeControls);
     /// Places `statusBar` below the pane's pages and takes ownership of it. The bar is shown with the pages of the
     /// detailed view.
     void setStatusBar(QWidget* statusBar);
@@ -70,14 +70,14 @@ public:
     void setMaximized(bool isMaximized);
     bool isMaximized() const;
 
-    void setCollapsesTimeLine(bool on); ///< Sets whether a collapsed pane hides the timeline, too.
+    void setCollapsesTimeControls(bool on); ///< Sets whether a collapsed pane hides the timeline, too.
     void setCollapsed(bool collapsed);
     bool isCollapsed() const { return m_isCollapsed; }
 
     enum class DisplayMode {
         Full, ///< The bottom pane shows the timeline, its tabs and the current page.
         /// The bottom pane shows only the timeline. Used in a small window while another pane is shown above it.
-        TimeLineOnly,
+        TimeControlsOnly,
         /// Shows the current page and the timeline, but no tabs. Used in a small window, which has its own tab bar.
         SinglePage,
     };
@@ -103,7 +103,7 @@ private:
 
     QList<Page> m_pages;
     QVBoxLayout* m_column = nullptr;
-    QWidget* m_timeLine = nullptr;
+    QWidget* m_timeControls = nullptr;
     QWidget* m_statusBar = nullptr;
     QWidget* m_header = nullptr;
     QHBoxLayout* m_headerRow = nullptr;
@@ -112,7 +112,7 @@ private:
     QToolButton* m_collapseButton = nullptr;
     QStackedWidget* m_stack = nullptr;
     DisplayMode m_displayMode = DisplayMode::Full;
-    bool m_isCollapsed = false, m_hasDetails = true, m_isOnDemand = false, m_collapsesTimeLine = false;
+    bool m_isCollapsed = false, m_hasDetails = true, m_isOnDemand = false, m_collapsesTimeControls = false;
     bool m_isRequested = false; ///< True from showPage() until dismiss().
     /// The last click expanded the panel, so completing a double click must not collapse it again.
     bool m_wasExpandedByClick = false;

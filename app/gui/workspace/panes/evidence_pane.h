@@ -12,8 +12,8 @@ class EvidenceView;
 class LiveChart;
 class LogPage;
 
-/// Shows the evidence that a step names, unless that is its story: the samples, the pods, its charts or a node's log.
-/// Used below the topology view in lessons and in recordings.
+/// Shows the evidence that a step names, unless that is its timeline: the samples, the pods, its charts or a node's
+/// log. Used below the topology view in lessons and in recordings.
 class EvidencePane : public QStackedWidget {
     Q_OBJECT
 
@@ -27,7 +27,7 @@ public:
     /// Redraws the lanes now. Call it when the time jumps, or they contradict the picture until their next update.
     void refreshLanes();
     void clear();
-    /// Returns the name of the evidence, or an empty string if the step's evidence is its story.
+    /// Returns the name of the evidence, or an empty string if the step's evidence is its timeline.
     const QString& title() const { return m_title; }
 
 Q_SIGNALS:

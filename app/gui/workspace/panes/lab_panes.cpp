@@ -168,7 +168,7 @@ void LabPanes::setPaneHeight(lab::PaneHeight height)
 void LabPanes::setGuideOnRight(bool isOnRight)
 {
     if (std::exchange(m_isGuideOnRight, isOnRight) != isOnRight) { // A design begins with the topology alone.
-        m_bottomPane->setCollapsesTimeLine(isOnRight);
+        m_bottomPane->setCollapsesTimeControls(isOnRight);
         m_bottomPane->setCollapsed(isOnRight || QSettings().value(collapsedKey).toBool());
     }
     updateLayout();
@@ -219,7 +219,7 @@ QList<QWidget*> LabPanes::focusStops() const
         stops.swapItemsAt(0, 1); // the guide is one of the tabs
     else if (m_isGuideOnRight)
         stops.move(0, stops.indexOf(m_topology));
-    if (m_bottomPane->displayMode() != BottomPane::DisplayMode::TimeLineOnly && !m_bottomPane->isBlank())
+    if (m_bottomPane->displayMode() != BottomPane::DisplayMode::TimeControlsOnly && !m_bottomPane->isBlank())
         stops << m_bottomPane;
     stops.removeIf([this](const QWidget* pane) { return !pane || !pane->isVisibleTo(this); });
     return stops;
@@ -282,9 +282,9 @@ void LabPanes::updateVisibility()
     using enum BottomPane::DisplayMode;
     const auto page = m_tabs->current();
     const bool isSinglePane = m_collapseLevel == CollapseLevel::Everything;
-    const auto tabbedMode = m_bottomPane->findPage(page) ? SinglePage : TimeLineOnly;
+    const auto tabbedMode = m_bottomPane->findPage(page) ? SinglePage : TimeControlsOnly;
     m_bottomPane->setDisplayMode(isTabbed() ? tabbedMode : Full);
-    m_bottomPane->setVisible(m_bottomPane->displayMode() != TimeLineOnly || m_bottomPane->hasDetails());
+    m_bottomPane->setVisible(m_bottomPane->displayMode() != TimeControlsOnly || m_bottomPane->hasDetails());
     m_topology->setVisible(isTabbed() ? page == u"picture" : !m_bottomPane->isMaximized());
     m_tabRow->setVisible(isTabbed() && (isSinglePane || !m_cover) && (!isEmbedded() || page != u"picture"));
     m_rows->setVisible(!m_cover);

@@ -11,7 +11,7 @@ namespace halab::app {
 
 class LabController;
 
-/// Decides whether the picture and the story hold a step's outcome. They do while the guide shows a finished step,
+/// Decides whether the picture and the timeline hold a step's outcome. They do while the guide shows a finished step,
 /// until the student returns to the present or acts on the cluster. A pause with a text of its own takes precedence.
 /// For a step that was judged on simulated copies, the picture holds the last of them.
 class MomentHold : public QObject {

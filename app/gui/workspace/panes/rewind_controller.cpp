@@ -9,8 +9,8 @@
 #include "gui/views/events/events_panel.h"
 #include "gui/views/sequence/sequence_page.h"
 #include "gui/views/sequence/sequence_view.h"
-#include "gui/views/timeline/time_bar.h"
-#include "gui/views/timeline/time_line.h"
+#include "gui/views/time_controls/time_bar.h"
+#include "gui/views/time_controls/time_controls.h"
 #include "gui/views/topology/node_table.h"
 #include "gui/views/topology/topology_view.h"
 #include "gui/workspace/panes/evidence_pane.h"
@@ -32,7 +32,7 @@ static_assert(ViewHistory::bytesMax + EventModel::bytesMax <= 60'000'000, "what 
 RewindController::RewindController(LabAccess& lab, const Panes& panes, QWidget* parent)
     : QObject(parent)
     , m_panes(panes)
-    , m_timeLine(new TimeLine(m_playhead, parent))
+    , m_timeControls(new TimeControls(m_playhead, parent))
     , m_sequence(new SequencePage(panes.events, m_playhead, parent))
     , m_evidence(new EvidencePane(lab, m_stateHistory, parent))
 {
@@ -47,7 +47,7 @@ RewindController::RewindController(LabAccess& lab, const Panes& panes, QWidget* 
     auto* sequenceView = m_sequence->view();
     connect(sequenceView, &SequenceView::scaleChanged, this, [this, sequenceView] {
         const bool isShown = sequenceView->isVisible();
-        m_timeLine->bar()->setHighlightedRange(
+        m_timeControls->bar()->setHighlightedRange(
             isShown ? sequenceView->scale().from : zeroTime, isShown ? sequenceView->scale().to : zeroTime);
     });
     connect(m_evidence, &EvidencePane::nodeSelected, this, &RewindController::nodeSelected);
@@ -67,7 +67,7 @@ void RewindController::clear()
     m_evidence->clear();
     m_reviewedStep = -1;
     m_playhead.clear();
-    m_timeLine->clear();
+    m_timeControls->clear();
     m_sequence->view()->clear();
     m_refreshTimer.stop();
 }
@@ -75,7 +75,7 @@ void RewindController::clear()
 void RewindController::showSnapshot(const lab::SnapshotPtr& snapshot)
 {
     m_latestSnapshot = snapshot;
-    m_timeLine->showGuide(snapshot->guide);
+    m_timeControls->showGuide(snapshot->guide);
     const auto begin = std::max(m_history.begin(), m_panes.events.model()->wholeSince());
     m_playhead.setRange(snapshot->startedAt, begin, snapshot->now);
     m_panes.inspector.showSnapshot(snapshot);
@@ -145,7 +145,7 @@ void RewindController::addEvents(const lab::EventBatch& events)
             Q_EMIT hasActionChanged(true);
     m_stateHistory.add(*events);
     m_evidence->addEvents(events);
-    m_timeLine->addEvents(events);
+    m_timeControls->addEvents(events);
     m_panes.inspector.addEvents(events);
     m_panes.events.add(events);
 }

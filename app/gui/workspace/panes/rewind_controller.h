@@ -24,7 +24,7 @@ class EvidencePane;
 class InspectorPanel;
 class NodeTable;
 class SequencePage;
-class TimeLine;
+class TimeControls;
 class TopologyView;
 struct TrialPicture;
 
@@ -44,7 +44,7 @@ public:
     /// layout.
     RewindController(LabAccess& lab, const Panes& panes, QWidget* parent);
 
-    TimeLine* timeLine() const { return m_timeLine; }
+    TimeControls* timeControls() const { return m_timeControls; }
     SequencePage* sequence() const { return m_sequence; }
     EvidencePane* evidence() const { return m_evidence; }
     Playhead& playhead() { return m_playhead; }
@@ -100,7 +100,7 @@ private:
     std::shared_ptr<const TrialPicture> m_heldCopy;
     lab::TopologyDisplayOptions m_defaultDisplay;
     lab::SnapshotPtr m_latestSnapshot;
-    TimeLine* m_timeLine;
+    TimeControls* m_timeControls;
     SequencePage* m_sequence;
     EvidencePane* m_evidence;
     /// Coalesces playhead moves, so that a drag redraws the panes at most once per event loop iteration.

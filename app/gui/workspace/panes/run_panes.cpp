@@ -11,7 +11,7 @@
 #include "gui/views/sequence/sequence_page.h"
 #include "gui/views/sequence/sequence_view.h"
 #include "gui/views/story/story_page.h"
-#include "gui/views/timeline/time_line.h"
+#include "gui/views/time_controls/time_controls.h"
 #include "gui/views/topology/node_table.h"
 #include "gui/views/topology/topology_legend.h"
 #include "gui/views/topology/topology_view.h"
@@ -36,7 +36,7 @@ RunPanes::RunPanes(LabAccess& lab, QWidget* leftPane, QWidget* page)
     makeCanvas(page);
     m_rewind = new RewindController(lab,
         {.topology = *m_topology, .table = *m_table, .inspector = *m_inspector, .events = *m_events}, m_bottomPane);
-    m_bottomPane->setTimeLine(m_rewind->timeLine());
+    m_bottomPane->setTimeControls(m_rewind->timeControls());
     constexpr double listHeightEm = 13;
     m_bottomPane->addPage({.id = QStringLiteral("evidence"),
         .title = {},
@@ -200,7 +200,7 @@ void RunPanes::setReadOnly()
     m_inspector->header()->setReadOnly();
     m_topology->setReadOnly(true);
     updateFooters();
-    m_rewind->timeLine()->disableBranching();
+    m_rewind->timeControls()->disableBranching();
 }
 
 void RunPanes::setHasOpenIncident(bool isOpen)

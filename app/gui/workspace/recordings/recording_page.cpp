@@ -9,8 +9,8 @@
 #include "gui/kit/widgets/text/markup.h"
 #include "gui/kit/widgets/widget_factories.h"
 #include "gui/views/events/events_panel.h"
-#include "gui/views/sequence/step_story_panel.h"
-#include "gui/views/timeline/time_line.h"
+#include "gui/views/sequence/step_timeline_panel.h"
+#include "gui/views/time_controls/time_controls.h"
 #include "gui/views/topology/topology_view.h"
 #include "gui/workspace/panes/bottom_pane.h"
 #include "gui/workspace/panes/lab_panes.h"
@@ -77,18 +77,18 @@ RecordingPage::RecordingPage(QWidget* parent)
     column->addWidget(m_panes->panes(), 1);
     auto* rewind = m_panes->rewind();
     rewind->setDefaultDisplay({.phone = true});
-    m_story = new StepStoryPanel(this);
-    m_story->tools()->hide();
-    m_panes->bottomPane()->addPage({.id = QStringLiteral("story"), .title = tr("Timeline"), .page = m_story}, 1);
+    m_timeline = new StepTimelinePanel(this);
+    m_timeline->tools()->hide();
+    m_panes->bottomPane()->addPage({.id = QStringLiteral("story"), .title = tr("Timeline"), .page = m_timeline}, 1);
     m_panes->showOverview();
-    connect(m_story, &StepStoryPanel::eventRequested, rewind, &RewindController::goToEvent);
-    connect(m_story, &StepStoryPanel::nodeSelected, m_panes, &RunPanes::selectNode);
+    connect(m_timeline, &StepTimelinePanel::eventRequested, rewind, &RewindController::goToEvent);
+    connect(m_timeline, &StepTimelinePanel::nodeSelected, m_panes, &RunPanes::selectNode);
     connect(m_panes->topology(), &TopologyView::contentChanged, this, [this] {
         if (const auto& snapshot = m_panes->topology()->snapshot())
-            m_story->showSnapshot(snapshot);
+            m_timeline->showSnapshot(snapshot);
     });
     connect(rewind, &RewindController::moved, this, &RecordingPage::showMoment);
-    connect(rewind->timeLine(), &TimeLine::branchRequested, this,
+    connect(rewind->timeControls(), &TimeControls::branchRequested, this,
         [this, rewind] { Q_EMIT branchRequested(rewind->playhead().moment()); });
     connect(m_summary, &RunSummary::momentRequested, this, [rewind](Time at) { rewind->playhead().goTo(at); });
     connect(m_summary, &RunSummary::eventRequested, this, [this, rewind](EventId event) {
@@ -157,7 +157,7 @@ void RecordingPage::populatePanes()
     m_header->title()->setText(sanitizeLine(m_guideHistory.last() ? m_guideHistory.last()->title : lab.title));
     rewind.replay().stop();
     m_panes->clear();
-    m_story->clear();
+    m_timeline->clear();
     m_playFrom = lab.startedAt;
     m_playUntil = m_recording->result.at;
     m_panes->events()->setStart(lab.startedAt);
@@ -169,7 +169,7 @@ void RecordingPage::populatePanes()
         const auto batch = std::make_shared<const std::vector<Event>>(std::exchange(pendingEvents, {}));
         rewind.recordEvents(batch);
         rewind.addEvents(batch);
-        m_story->addEvents(batch);
+        m_timeline->addEvents(batch);
     };
     bool isFirst = true;
     for (const auto& entry : m_recording->entries) {
@@ -196,7 +196,7 @@ void RecordingPage::populatePanes()
     m_summary->setRun(guide, lab.startedAt, guide ? stepStartTimes(*m_recording, *guide) : std::vector<Time>(),
         sanitizeLine(describeRecordedRun(lab, m_recording->length())));
     rewind.playhead().goTo(m_recording->result.at);
-    rewind.timeLine()->setOffersBranchAfterEnd(lab::journalOf(*m_recording).has_value());
+    rewind.timeControls()->setOffersBranchAfterEnd(lab::journalOf(*m_recording).has_value());
     showMoment();
 }
 

@@ -19,7 +19,7 @@ namespace halab::app {
 class RunHeaderBar;
 class RunPanes;
 class RunSummary;
-class StepStoryPanel;
+class StepTimelinePanel;
 
 class RecordingPage : public QWidget {
     Q_OBJECT
@@ -71,7 +71,7 @@ private:
     LabAccess m_nullLabAccess;
     RunHeaderBar* m_header;
     RunSummary* m_summary = nullptr;
-    StepStoryPanel* m_story = nullptr;
+    StepTimelinePanel* m_timeline = nullptr;
     QPushButton* m_playButton = nullptr;
     Time m_playFrom = zeroTime, m_playUntil = zeroTime; ///< The part of the run that Play shows.
     RunPanes* m_panes = nullptr;

@@ -4,7 +4,7 @@
 #include "gui/kit/widgets/message.h"
 #include "gui/kit/widgets/text/display_text.h"
 #include "gui/session/lab_controller.h"
-#include "gui/views/timeline/time_line.h"
+#include "gui/views/time_controls/time_controls.h"
 #include "gui/workspace/panes/rewind_controller.h"
 #include "lab/recording/resume_recording.h"
 
@@ -15,14 +15,14 @@ BranchController::BranchController(LabController& controller, RewindController& 
     , m_controller(controller)
     , m_rewind(rewind)
 {
-    connect(rewind.timeLine(), &TimeLine::branchRequested, this, &BranchController::confirmBranchFromPlayhead);
+    connect(rewind.timeControls(), &TimeControls::branchRequested, this, &BranchController::confirmBranchFromPlayhead);
     reset();
 }
 
 void BranchController::reset()
 {
     m_continuesRecording = false;
-    m_rewind.timeLine()->setBranchable(m_controller.isSimulated());
+    m_rewind.timeControls()->setBranchable(m_controller.isSimulated());
 }
 
 void BranchController::confirmBranchFromPlayhead()
@@ -36,7 +36,7 @@ void BranchController::confirmBranchFromPlayhead()
                 replayUntil(journal, moment, labStart);
             });
     };
-    askConfirmation(m_rewind.timeLine()->window(), tr("Go on from %1?").arg(labTime(moment, labStart)),
+    askConfirmation(m_rewind.timeControls()->window(), tr("Go on from %1?").arg(labTime(moment, labStart)),
         tr("You lose everything that happened after this moment, including your own changes. To keep it, save a "
            "recording first."),
         tr("Go on from here"), branch);

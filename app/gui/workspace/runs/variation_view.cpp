@@ -5,7 +5,7 @@
 #include "gui/kit/widgets/widget_factories.h"
 #include "gui/kit/widgets/wrap_label.h"
 #include "gui/session/past_messages.h"
-#include "gui/views/sequence/step_story_view.h"
+#include "gui/views/sequence/step_timeline_view.h"
 #include "gui/views/story/story_page.h"
 #include "gui/views/topology/topology_view.h"
 #include "host/vocabulary.h"
@@ -23,7 +23,7 @@ namespace halab::app {
 VariationView::VariationView(QWidget* parent)
     : QWidget(parent)
     , m_topologyView(new TopologyView(this))
-    , m_story(new StepStoryView(m_storyReader, this))
+    , m_story(new StepTimelineView(m_timelineReader, this))
 {
     setObjectName(QStringLiteral("variation"));
     m_topologyView->setReadOnly(true);
@@ -77,10 +77,10 @@ void VariationView::showPlayed(const PlayedVariationPtr& played, const Texts& te
     m_story->clear();
     m_state.clear();
     m_state.add(played->events);
-    m_storyReader.clear();
+    m_timelineReader.clear();
     for (const auto& event : played->events) {
         if (event.kind != kind::stepStarted && event.kind != kind::stepPassed) // These are not the student's steps.
-            m_storyReader.onEvent(event);
+            m_timelineReader.onEvent(event);
     }
     m_title->setText(tr("Simulation: %1").arg(texts.title));
     m_backButton->setText(sanitizeLabel(texts.backLabel));
@@ -188,9 +188,9 @@ void VariationView::hideEvent(QHideEvent* event)
 
 void VariationView::resizeEvent(QResizeEvent* event)
 {
-    constexpr double storyShare = 0.27;
+    constexpr double timelineShare = 0.27;
     QWidget::resizeEvent(event);
-    m_story->setMaximumHeight(std::max(m_story->minimumSizeHint().height(), int(height() * storyShare)));
+    m_story->setMaximumHeight(std::max(m_story->minimumSizeHint().height(), int(height() * timelineShare)));
 }
 
 } // namespace halab::app

@@ -5,7 +5,7 @@
 
 #include "common/node_state/state_history.h"
 #include "gui/workspace/runs/variation_player.h"
-#include "lab/words/step_story.h"
+#include "lab/words/step_timeline.h"
 
 #include <QElapsedTimer>
 #include <QTimer>
@@ -15,7 +15,7 @@ class QPushButton;
 
 namespace halab::app {
 
-class StepStoryView;
+class StepTimelineView;
 class StoryPage;
 class TopologyView;
 class WrapLabel;
@@ -42,7 +42,7 @@ public:
     bool isPlaying() const { return m_frameTimer.isActive(); }
 
     TopologyView* topologyView() const { return m_topologyView; }
-    StepStoryView* story() const { return m_story; }
+    StepTimelineView* timeline() const { return m_story; }
     QPushButton* backButton() const { return m_backButton; }
 
 Q_SIGNALS:
@@ -69,13 +69,13 @@ private:
     lab::SnapshotPtr m_shownFrame; ///< The snapshot of the what-if run (m_played) that is currently on screen.
     Texts m_texts;
     StateHistory m_state;
-    lab::StoryBuilder m_storyReader;
+    lab::StepTimelineBuilder m_timelineReader;
     QTimer m_frameTimer;
     QElapsedTimer m_playbackClock;
     WrapLabel *m_title = nullptr, *m_summary = nullptr, *m_details = nullptr;
     QPushButton *m_playButton = nullptr, *m_backButton = nullptr, *m_closeWhyButton = nullptr;
     TopologyView* m_topologyView;
-    StepStoryView* m_story;
+    StepTimelineView* m_story;
     StoryPage* m_whyPage = nullptr; ///< Created on first use.
 };
 

@@ -1,5 +1,5 @@
 // Converts a deployment into a lab cluster. The servers run with their own configuration files, whose addresses resolve
-// to lab nodes. Stand-ins replace the services that the lab lacks.
+// to lab nodes. Mocks replace the services that the lab lacks.
 
 #include "base/append_unique.h"
 #include "base/display_escape.h"
@@ -137,7 +137,7 @@ lab::NodeSpec* ClusterNodes::nodeFor(const std::string& server)
     return node == nodes.end() ? nullptr : &*node;
 }
 
-Result<ClusterNodes> makeClusterNodes(const deploy::Deployment& deployment, StandInNaming naming)
+Result<ClusterNodes> makeClusterNodes(const deploy::Deployment& deployment, MockNaming naming)
 {
     auto findings = deployment.isRunning ? std::vector<lint::CheckFinding>()
                                          : lint::checkDeployment(translation::toDeploymentInput(deployment));
@@ -161,7 +161,7 @@ Result<ClusterNodes> makeClusterNodes(const deploy::Deployment& deployment, Stan
     return cluster;
 }
 
-Result<ClusterNodes> makeNodesWithoutRejectedSettings(deploy::Deployment deployment, StandInNaming naming)
+Result<ClusterNodes> makeNodesWithoutRejectedSettings(deploy::Deployment deployment, MockNaming naming)
 {
     const auto secrets = deploy::findSecrets(deployment);
     std::vector<std::string> caveats;
@@ -199,8 +199,7 @@ ClusterFiles toLabFolder(const ClusterNodes& cluster, const std::string& title)
     return {.files = lab::generateLabFiles(head, cluster.nodes), .notes = notes};
 }
 
-Result<ClusterFiles> makeClusterFiles(
-    const deploy::Deployment& deployment, const std::string& title, StandInNaming naming)
+Result<ClusterFiles> makeClusterFiles(const deploy::Deployment& deployment, const std::string& title, MockNaming naming)
 {
     auto cluster = makeNodesWithoutRejectedSettings(deployment, naming);
     HALAB_TRY(cluster);

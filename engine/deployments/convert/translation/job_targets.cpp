@@ -1,7 +1,7 @@
 #include "convert/translation/job_targets.h"
 
 #include "base/url.h"
-#include "cluster/design/stand_in_nodes.h"
+#include "cluster/design/mock_nodes.h"
 #include "deploy/paths.h"
 #include "export/plan.h"
 #include "settings/yaml_values.h"

@@ -2,7 +2,7 @@
 
 #include "base/i18n.h"
 #include "cluster/design/design.h"
-#include "cluster/design/stand_in_nodes.h"
+#include "cluster/design/mock_nodes.h"
 #include "convert/server_node.h"
 #include "deploy/paths.h"
 #include "lint/network/machine_addresses.h"

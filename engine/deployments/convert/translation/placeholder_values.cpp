@@ -37,7 +37,7 @@ bool hasMailPlaceholder(const yaml::Node& node)
 }
 
 /// Returns a valid value for `key` if `value` is a placeholder, or a secret that was blanked or overwritten.
-std::optional<std::string> standInValueFor(const std::string& key, const yaml::Node& value)
+std::optional<std::string> mockValueFor(const std::string& key, const yaml::Node& value)
 {
     static const Regex wellFormed =
         *Regex::compile(R"(^(\w*url=https?://[\w.:@-]+(/\S*)?|\w*smarthost=[\w.-]+:\d+|chat_id=-?[1-9]\d*)$)");
@@ -72,9 +72,9 @@ void fillPlaceholders(yaml::Node& node, std::set<std::string>& keys)
             it = node.members.erase(it);
             continue;
         }
-        if (const auto standIn = key == "port" ? std::nullopt : standInValueFor(key, value)) {
+        if (const auto mock = key == "port" ? std::nullopt : mockValueFor(key, value)) {
             keys.insert(key);
-            value = deploy::kubernetes::parseSnippetAt(*standIn, value);
+            value = deploy::kubernetes::parseSnippetAt(*mock, value);
         }
         fillPlaceholders(value, keys);
         ++it;
@@ -89,7 +89,7 @@ void addMissingGlobalSecret(deploy::DeployedServer& server, std::set<std::string
             return;
         deploy::DeployedServer completed = server;
         editConfiguration(completed, [&](yaml::Node& root) {
-            yaml::setScalar(yaml::ensureMember(yaml::ensureMember(root, "global"), key), *standInValueFor(key, {}));
+            yaml::setScalar(yaml::ensureMember(yaml::ensureMember(root, "global"), key), *mockValueFor(key, {}));
         });
         if (canStart(completed)) {
             server = std::move(completed);

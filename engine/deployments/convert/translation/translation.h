@@ -1,7 +1,7 @@
 #pragma once
 
 // Translates a deployment into lab nodes. The steps are in translation_servers.cpp (the servers that were read),
-// translation_addresses.cpp (the addresses that they use) and translation_missing.cpp (stand-ins). from_deployment.cpp
+// translation_addresses.cpp (the addresses that they use) and translation_missing.cpp (mocks). from_deployment.cpp
 // runs them.
 
 #include "cluster/nodes/services.h"
@@ -50,11 +50,11 @@ inline deploy::DeploymentInput toDeploymentInput(deploy::Deployment deployment)
 /// Holds the state of one translation from a deployment to ClusterNodes.
 class DeploymentTranslator {
 public:
-    DeploymentTranslator(deploy::Deployment deployment, std::vector<lint::CheckFinding> findings, StandInNaming naming)
+    DeploymentTranslator(deploy::Deployment deployment, std::vector<lint::CheckFinding> findings, MockNaming naming)
         : m_input(toDeploymentInput(std::move(deployment)))
         , m_view(m_input)
         , m_findings(std::move(findings))
-        , m_standInNaming(naming)
+        , m_mockNaming(naming)
     {
     }
 
@@ -105,12 +105,12 @@ private:
     void routeToNode(
         NodeSpec& node, const deploy::DeployedServer& from, const Endpoint& endpoint, std::uint16_t nodePort);
     /// Records the external services, such as Slack, to which the server `from` sends notifications. The lab later
-    /// imitates these services with stand-in nodes.
+    /// imitates these services with mock nodes.
     void addServices(const deploy::DeployedServer& from, std::vector<lab::NotificationEndpoint> services);
-    void addStandIns();
+    void addMocks();
     /// Gives a Prometheus node the default configuration files from lab::workshopNode(), adapted to the existing nodes.
     void assignWorkshopFiles(NodeSpec& prometheus) const;
-    /// Adds stand-in nodes for notification services, scrape targets and Alertmanagers that the deployment refers to
+    /// Adds mock nodes for notification services, scrape targets and Alertmanagers that the deployment refers to
     /// but does not define. If there is no Prometheus, also adds a Prometheus and a target, so that an alert can fire.
     void addMissingNodes();
     /// Publishes each server's web UI on its default port, or on the next free one.
@@ -141,7 +141,7 @@ private:
     deploy::DeploymentInput m_input;
     lint::DeploymentView m_view;
     std::vector<lint::CheckFinding> m_findings;
-    StandInNaming m_standInNaming;
+    MockNaming m_mockNaming;
     std::vector<NodeSpec> m_nodes;
     /// The lab nodes that represent each deployed server, as indices into m_nodes. A server with an unknown replica
     /// count can have several nodes.
@@ -150,14 +150,14 @@ private:
     /// either a load balancer, or a server known only from its configuration file.
     std::set<std::string> m_takenNames, m_servedAddresses;
     MachineMapping m_machines{m_input.deployment, m_takenNames};
-    /// The notification services and scrape targets of one machine that do not exist in the lab. They need a stand-in
+    /// The notification services and scrape targets of one machine that do not exist in the lab. They need a mock
     /// node that simulates them.
     struct MissingEndpoints {
         std::vector<lab::NotificationEndpoint> services;
-        /// The scrape targets that need a stand-in node, keyed by job name.
+        /// The scrape targets that need a mock node, keyed by job name.
         std::map<std::string, std::vector<Endpoint>> targets;
     };
-    /// The notification services and scrape targets that need a stand-in node, keyed by machine name. The key is empty
+    /// The notification services and scrape targets that need a mock node, keyed by machine name. The key is empty
     /// if the machine is unknown.
     std::map<std::string, MissingEndpoints> m_missing;
     /// Addresses of Alertmanagers that are referenced but were not read.

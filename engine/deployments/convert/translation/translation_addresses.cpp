@@ -5,7 +5,7 @@
 #include "base/i18n.h"
 #include "base/text.h"
 #include "cluster/design/link_settings.h"
-#include "cluster/design/stand_in_nodes.h"
+#include "cluster/design/mock_nodes.h"
 #include "cluster/nodes/kinds.h"
 #include "cluster/nodes/names.h"
 #include "convert/server_node.h"
@@ -232,7 +232,7 @@ void DeploymentTranslator::connectScrapes(const deploy::DeployedServer& server)
             const AddressResolution resolution = asAlertmanager == AddressResolution::Found
                 ? asAlertmanager
                 : resolveAddress(server, address, deploy::ServerKind::Prometheus, AddressPurpose::Scrape);
-            // A host that does not exist may be a program defined in other files, so it gets a stand-in.
+            // A host that does not exist may be a program defined in other files, so it gets a mock.
             const bool isClosed =
                 asAlertmanager == AddressResolution::PortClosed || resolution == AddressResolution::PortClosed;
             auto& missingTargets = m_missing[machineAt(server, endpoint.host)].targets[job.name.value];

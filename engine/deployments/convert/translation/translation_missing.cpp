@@ -1,12 +1,12 @@
-// Adds stand-ins for what the configurations refer to but was not read.
+// Adds mocks for what the configurations refer to but was not read.
 
 #include "base/i18n.h"
 #include "base/text.h"
-#include "cluster/design/stand_in_nodes.h"
+#include "cluster/design/mock_nodes.h"
 #include "cluster/design/workshop.h"
 #include "cluster/nodes/kinds.h"
+#include "convert/mocks.h"
 #include "convert/server_node.h"
-#include "convert/stand_ins.h"
 #include "convert/translation/translation.h"
 #include "export/plan.h"
 
@@ -28,17 +28,17 @@ void DeploymentTranslator::assignWorkshopFiles(NodeSpec& prometheus) const
     prometheus.originalFiles = prometheus.files;
 }
 
-/// Adds stand-in nodes for the missing notification services and scrape targets. A stand-in that has a machine's
+/// Adds mock nodes for the missing notification services and scrape targets. A mock that has a machine's
 /// address is placed on that machine, so that it goes down when the machine does.
-void DeploymentTranslator::addStandIns()
+void DeploymentTranslator::addMocks()
 {
     for (auto& [machine, missing] : m_missing) {
         std::erase_if(missing.targets, [](const auto& job) { return job.second.empty(); });
-        auto nodes = makeReceiverStandIns(missing.services, m_standInNaming, m_takenNames, m_notes);
-        std::ranges::move(makeTargetStandIns(missing.targets, m_takenNames, m_notes), std::back_inserter(nodes));
+        auto nodes = makeReceiverMocks(missing.services, m_mockNaming, m_takenNames, m_notes);
+        std::ranges::move(makeTargetMocks(missing.targets, m_takenNames, m_notes), std::back_inserter(nodes));
         for (NodeSpec& node : nodes) {
             node.machine = machine;
-            // Nodes reach a stand-in directly, so it takes the place of its only proxy, too.
+            // Nodes reach a mock directly, so it takes the place of its only proxy, too.
             if (const auto& proxies = m_proxyMachines[node.plays];
                 machine.empty() && proxies.size() == 1 && !proxies.begin()->empty()) {
                 node.machine = *proxies.begin();
@@ -51,7 +51,7 @@ void DeploymentTranslator::addStandIns()
 
 void DeploymentTranslator::addMissingNodes()
 {
-    addStandIns();
+    addMocks();
     const auto addNode = [&](NodeKind kind) -> NodeSpec& {
         auto node = lab::workshopNode(kind, m_nodes);
         node.name = lab::claimNodeName(node.name, m_takenNames);

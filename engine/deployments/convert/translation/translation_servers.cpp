@@ -3,10 +3,10 @@
 #include "base/append_unique.h"
 #include "base/i18n.h"
 #include "cluster/design/link_settings.h"
-#include "cluster/design/stand_in_nodes.h"
+#include "cluster/design/mock_nodes.h"
 #include "cluster/nodes/release.h"
+#include "convert/mocks.h"
 #include "convert/server_node.h"
-#include "convert/stand_ins.h"
 #include "convert/translation/translation.h"
 #include "lint/rules/sending.h"
 
@@ -136,11 +136,11 @@ Status DeploymentTranslator::addServers()
             HALAB_TRY(node);
             std::vector<lab::NotificationEndpoint> secretServices;
             if (node->kind != lab::NodeKind::Prometheus || !lab::prometheusReleaseOf(*node).skipsLegacyKeys)
-                secretServices = addStandInSecrets(*node);
-            if (kind == deploy::ServerKind::Alertmanager && m_standInNaming == StandInNaming::ByReceiver)
+                secretServices = addMockSecrets(*node);
+            if (kind == deploy::ServerKind::Alertmanager && m_mockNaming == MockNaming::ByReceiver)
                 addReceiverNames(*node, secretServices);
             if (kind == deploy::ServerKind::Alertmanager)
-                addStandInTemplates(*server, *node, m_guesses);
+                addMockTemplates(*server, *node, m_guesses);
             addInstances(*server, *node);
             addServices(*server, std::move(secretServices));
         }
@@ -151,7 +151,7 @@ void DeploymentTranslator::addServices(
     const deploy::DeployedServer& from, std::vector<lab::NotificationEndpoint> services)
 {
     for (lab::NotificationEndpoint& service : services) {
-        // A stand-in must not take the address of a server, whose alerts and scrapes it would then get.
+        // A mock must not take the address of a server, whose alerts and scrapes it would then get.
         if (const auto* server = lint::findServerAt(m_view, from, service.endpoint.host, service.endpoint.port)) {
             routeToNode(*nodesOf(*server).front(), from, service.endpoint, nodesOf(*server).front()->webPort);
             continue;

@@ -173,14 +173,14 @@ void applyRetentionSettings(deploy::DeployedServer& server)
     }
 }
 
-/// On real servers, the reader's stand-in for the chart's jobs would scrape every port of every pod.
-void removeStandInChartJob(deploy::DeployedServer& server)
+/// On real servers, the reader's mock for the chart's jobs would scrape every port of every pod.
+void removeMockChartJob(deploy::DeployedServer& server)
 {
     for (deploy::ServerFile& file : server.files) {
         if (&file != mainConfigFile(server))
             continue;
         yaml::Node root = yaml::parseResolvedYaml(file.document.text);
-        if (std::erase_if(ensureMember(root, "scrape_configs").items, deploy::kubernetes::isStandInChartJob) > 0)
+        if (std::erase_if(ensureMember(root, "scrape_configs").items, deploy::kubernetes::isMockChartJob) > 0)
             file.document = deploy::makeDocument(formatYaml(root), file.document.location);
     }
 }
@@ -193,7 +193,7 @@ Result<deploy::Deployment> withoutOperator(deploy::Deployment deployment)
         if (server.platform.operatorSpec)
             HALAB_TRY(resolveOperatorServer(server));
         if (server.syntax == deploy::ServerSyntax::PrometheusChart)
-            removeStandInChartJob(server);
+            removeMockChartJob(server);
         applyRetentionSettings(server);
     }
     return deployment;

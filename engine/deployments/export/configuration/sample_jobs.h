@@ -10,7 +10,7 @@
 
 namespace halab::exports {
 
-/// The scrape targets that are nodes of the lab itself, and that the servers use for nothing else. A stand-in is no
+/// The scrape targets that are nodes of the lab itself, and that the servers use for nothing else. A mock is no
 /// sample, because it is reached by the real address that it answers for.
 struct SampleTargets {
     std::set<std::string> addresses;

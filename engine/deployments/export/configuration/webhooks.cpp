@@ -25,7 +25,7 @@ bool yamlContainsText(const yaml::Node& node, std::string_view word)
 
 /// Returns true if `server` is a lab node, or the busybox container that replaces such a node in an export. Returns
 /// false for a user's own service.
-bool isStandIn(const deploy::DeployedServer& server)
+bool isMock(const deploy::DeployedServer& server)
 {
     return server.image.empty() || server.image.starts_with("busybox:");
 }
@@ -136,7 +136,7 @@ std::string findLabReceiver(const deploy::Deployment& deployment, const ExportPl
     for (const PlannedServer& member : plan.alertmanager.members) {
         const deploy::ServerFile* main = member.server != nullptr ? mainConfigFile(*member.server) : nullptr;
         for (const deploy::DeployedServer* other : deployment.serversOfKind(deploy::ServerKind::Other))
-            if (isStandIn(*other) && main != nullptr && main->document.root &&
+            if (isMock(*other) && main != nullptr && main->document.root &&
                 yamlContainsText(*main->document.root, "//" + other->name + ":"))
                 return other->name;
     }

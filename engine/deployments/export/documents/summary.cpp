@@ -75,14 +75,14 @@ ExportSummaryLine summarizeMissingValues(const ExportResult& exported)
     for (const MissingValue& value : exported.missingValues)
         appendUnique(names, value.name.contains(secretPlaceholder) ? std::string(secretPlaceholder) : value.name);
     const TrialPlan& plan = exported.trialPlan;
-    const bool hasStandIns = (!plan.unreachableReceivers.empty() || !plan.unfilledAddresses.empty()) &&
-        exported.verdict && !exported.verdict->rows.empty();
+    const bool hasMocks = (!plan.unreachableReceivers.empty() || !plan.unfilledAddresses.empty()) && exported.verdict &&
+        !exported.verdict->rows.empty();
     return {Tone::Warning,
         formatText(I18n::tr("%n value is to be filled in: %1|%n values are to be filled in: %1", nullptr,
                        asCount(exported.missingValues.size())),
             {joinFirstNames(names, 4)}),
-        hasStandIns ? std::vector{I18n::tr("The drill used mocks, so the real addresses were not tried.")}
-                    : std::vector<std::string>(),
+        hasMocks ? std::vector{I18n::tr("The drill used mocks, so the real addresses were not tried.")}
+                 : std::vector<std::string>(),
         true};
 }
 

@@ -1,6 +1,6 @@
 #pragma once
 
-// Finds the receivers and jobs that an export leaves without a proxy, header, credential or TLS setting. A stand-in
+// Finds the receivers and jobs that an export leaves without a proxy, header, credential or TLS setting. A mock
 // answers without these, so the trial cannot show the loss.
 
 #include "export/plan.h"

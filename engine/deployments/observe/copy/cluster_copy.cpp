@@ -4,7 +4,7 @@
 #include "base/file_path.h"
 #include "base/gotext.h"
 #include "base/i18n.h"
-#include "cluster/design/stand_in_nodes.h"
+#include "cluster/design/mock_nodes.h"
 #include "convert/server_node.h"
 #include "lint/server_facts.h"
 #include "observe/as_deployment.h"
@@ -132,7 +132,7 @@ void ClusterCopyBuilder::addAlertmanager(const ObservedServer& observed, ServerF
 {
     auto& configuration = facts.alertmanager->configuration;
     configuration = withSecretFiles(withoutUnusedDefaults(configuration));
-    const auto templates = makeStandInTemplates(configuration);
+    const auto templates = makeMockTemplates(configuration);
     const std::string path = "/etc/alertmanager/copied.tmpl";
     if (!templates.empty())
         configuration = withListedFile(configuration, "templates", path);

@@ -1,7 +1,7 @@
 #pragma once
 
 // Copies a running cluster into a lab, so that failures can be tried out safely. The copy has the same configurations,
-// rules and flags, the firing alerts, the silences and the failing connections. Stand-ins replace receivers and
+// rules and flags, the firing alerts, the silences and the failing connections. Mocks replace receivers and
 // targets, as in any custom cluster.
 
 #include "base/result.h"

@@ -138,7 +138,7 @@ std::string withSecretFiles(const std::string& configuration)
     return out;
 }
 
-std::string makeStandInTemplates(const std::string& configuration)
+std::string makeMockTemplates(const std::string& configuration)
 {
     constexpr std::string_view templateCall = "template \"";
     std::set<std::string> names;

@@ -42,9 +42,9 @@ std::string withoutUnusedDefaults(const std::string& configuration);
 /// files.
 std::string withSecretFiles(const std::string& configuration);
 
-/// Returns stand-in definitions for the custom templates that alertmanager.yml uses, because the API does not expose
-/// template files. Each stand-in prints the status and the alert name. Returns an empty string if no custom template is
+/// Returns mock definitions for the custom templates that alertmanager.yml uses, because the API does not expose
+/// template files. Each mock prints the status and the alert name. Returns an empty string if no custom template is
 /// used.
-std::string makeStandInTemplates(const std::string& configuration);
+std::string makeMockTemplates(const std::string& configuration);
 
 } // namespace halab::observe

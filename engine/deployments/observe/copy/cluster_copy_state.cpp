@@ -50,7 +50,7 @@ void copyGossipFaults(const CopiedAlertmanager& member, const std::vector<Copied
     }
 }
 
-/// Reproduces in the lab a real cluster's failing integration of type `kind`, such as "slack". The lab's stand-in
+/// Reproduces in the lab a real cluster's failing integration of type `kind`, such as "slack". The lab's mock
 /// receiver then refuses notifications.
 /// Alertmanager's counters identify only the type. The failure is therefore copied only if exactly one integration has
 /// this type and fails on every Alertmanager in `members`.
@@ -62,10 +62,10 @@ std::string copyReceiverFailure(
     const auto failing = std::ranges::find_if(members, fails);
     if (failing == members.end())
         return {};
-    const auto isStandIn = [&](const lab::NodeSpec& node) {
+    const auto isMock = [&](const lab::NodeSpec& node) {
         return node.kind == lab::NodeKind::Receiver && node.name == kind;
     };
-    const auto node = std::ranges::find_if(cluster.nodes, isStandIn);
+    const auto node = std::ranges::find_if(cluster.nodes, isMock);
     const auto count =
         std::ranges::count(parseIntegrations(failing->facts.configuration), kind, &IntegrationFact::kind);
     if (count != 1 || node == cluster.nodes.end() || !std::ranges::all_of(members, fails))
@@ -74,7 +74,7 @@ std::string copyReceiverFailure(
             {kind, failing->name});
     convert::setFlag(*node, "answer.status", {"503"});
     std::erase_if(cluster.notes, [&](const convert::ClusterNote& note) {
-        return note.kind == convert::ClusterNote::Kind::AcceptingStandIn && note.node == node->name;
+        return note.kind == convert::ClusterNote::Kind::AcceptingMock && note.node == node->name;
     });
     return formatText(I18n::tr("Notifications by %1 fail on your servers, so its mock refuses them."), {kind});
 }

@@ -6,8 +6,8 @@
 #include "cluster/design/forms/design_form.h"
 #include "cluster/design/forms/route_order.h"
 #include "cluster/design/link_edits.h"
+#include "cluster/design/mock_edits.h"
 #include "cluster/design/node_rename.h"
-#include "cluster/design/stand_in_edits.h"
 #include "cluster/design/workshop.h"
 #include "cluster/nodes/kinds.h"
 #include "settings/severities.h"
@@ -334,7 +334,7 @@ constexpr std::array<DesignVerb, 13> designVerbs{{
 Result<std::string> applySingleEdit(
     ClusterDesign& design, const DesignEdit& change, const DesignConstraints& constraints)
 {
-    if (auto result = applyStandInEdit(design, change))
+    if (auto result = applyMockEdit(design, change))
         return std::move(*result);
     DesignEditor editor(design, change, constraints);
     for (const auto& [verb, apply] : designVerbs)

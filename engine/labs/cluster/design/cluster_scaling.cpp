@@ -295,7 +295,7 @@ NodeSpec makeAdditionalNode(
     const std::vector<NodeSpec>& nodes, NodeKind kind, const std::set<std::string>& reservedNames)
 {
     auto siblings = nodesOfKind(nodes, kind);
-    if (kind == NodeKind::Receiver) // a new receiver is not a stand-in
+    if (kind == NodeKind::Receiver) // a new receiver is not a mock
         std::erase_if(siblings, [](const NodeSpec* other) { return !other->plays.empty(); });
     if (!siblings.empty())
         return makeReplica(nodes, *siblings.back(), reservedNames);

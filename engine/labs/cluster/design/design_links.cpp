@@ -40,9 +40,9 @@ constexpr std::array<LinkRule, 9> drawableLinks{{
     {NodeKind::Prometheus, NodeKind::Alertmanager, LinkLayer::Scrape},
 }};
 
-/// Returns true for an imported stand-in of a service such as Slack. A webhook to it would not reach the real service
+/// Returns true for an imported mock of a service such as Slack. A webhook to it would not reach the real service
 /// after an export, so none can be drawn.
-bool isServiceStandIn(const NodeSpec& node)
+bool isServiceMock(const NodeSpec& node)
 {
     return node.kind == NodeKind::Receiver && !node.plays.empty() && !node.isDerived;
 }
@@ -127,7 +127,7 @@ std::vector<DesignLink> listPossibleLinks(const std::vector<NodeSpec>& nodes, co
         for (const NodeSpec& other : nodes) {
             const NodeSpec &from = isOutgoing ? *own : other, &to = isOutgoing ? other : *own;
             const DesignLink link{.from = from.name, .to = to.name, .layer = rule.layer};
-            if (other.name != node && from.kind == rule.from && to.kind == rule.to && !isServiceStandIn(to) &&
+            if (other.name != node && from.kind == rule.from && to.kind == rule.to && !isServiceMock(to) &&
                 !std::ranges::contains(existing, link))
                 out.push_back(link);
         }
@@ -138,7 +138,7 @@ std::vector<DesignLink> listPossibleLinks(const std::vector<NodeSpec>& nodes, co
 std::string explainImpossibleLink(const NodeSpec& first, const NodeSpec& second)
 {
     for (const NodeSpec* node : {&first, &second}) {
-        if (isServiceStandIn(*node))
+        if (isServiceMock(*node))
             return formatText(
                 I18n::tr("%1 is a mock of a real service. Add that service in the Alertmanager's configuration."),
                 {node->name});

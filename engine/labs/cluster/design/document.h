@@ -23,7 +23,7 @@ enum class DesignOrigin {
 struct ClusterDesign {
     std::string title;
     Site site;
-    /// Without derived stand-ins and without a timing preset, so `files` equals `originalFiles`.
+    /// Without derived mocks and without a timing preset, so `files` equals `originalFiles`.
     std::vector<NodeSpec> nodes;
     DesignOrigin origin = DesignOrigin::Drawing;
 };

@@ -139,7 +139,7 @@ private:
             });
     }
 
-    /// Returns the real addresses of an imported stand-in, and otherwise the node's own address.
+    /// Returns the real addresses of an imported mock, and otherwise the node's own address.
     std::vector<std::string> listAddressesOfEnd() const
     {
         std::vector<std::string> out;

@@ -71,9 +71,9 @@ Status Fleet::syncFileSet(const NodeSpec& newSpec)
     // The file stays on the disk, because the node may not have loaded the configuration that drops it.
     std::erase_if(spec.files, [&](const auto& file) { return !newSpec.files.contains(file.first); });
     for (const auto& [path, text] : newSpec.files) {
-        const bool isStandIn = !newSpec.originalFiles.contains(path);
+        const bool isMock = !newSpec.originalFiles.contains(path);
         const auto [file, isNew] = spec.files.try_emplace(path, text);
-        if (isNew || (isStandIn && file->second != text))
+        if (isNew || (isMock && file->second != text))
             HALAB_TRY((*found)->host->disk().replace(path, file->second = text));
     }
     spec.originalFiles = newSpec.originalFiles;

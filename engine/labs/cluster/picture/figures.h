@@ -90,7 +90,7 @@ double titleWidth(const DiagramFrame& frame, double em, const TextWidthFunction&
 Figure titleFigure(const DiagramScene& scene, std::size_t frame);
 void addFrames(const DiagramScene& scene, const DiagramFocus& focus, Figures& out);
 
-/// Returns the node's special properties, such as "stand-in · no volume". May be empty.
+/// Returns the node's special properties, such as "mock · no volume". May be empty.
 std::string nodeTagsText(const NodeView& node);
 
 Size jobCardSize(const JobCard& job, double em, const TextWidthFunction& textWidth);

@@ -15,7 +15,7 @@ struct Snapshot;
 
 struct Exercise;
 
-/// Returns the names that alertmanager.yml gives to a stand-in for a notification service, or an empty string. The node
+/// Returns the names that alertmanager.yml gives to a mock for a notification service, or an empty string. The node
 /// keeps its made-up name, because finding IDs contain it.
 std::string receiverTitleOf(const Snapshot& snapshot, const NodeView& node);
 

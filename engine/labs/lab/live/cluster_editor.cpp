@@ -1,6 +1,6 @@
 #include "lab/live/cluster_editor.h"
 
-#include "cluster/design/stand_ins.h"
+#include "cluster/design/mocks.h"
 #include "cluster/nodes/faults.h"
 #include "cluster/nodes/fleet.h"
 #include "cluster/nodes/kinds.h"
@@ -27,7 +27,7 @@ ClusterEditor::ClusterEditor(World& world, Exercise& exercise, Fleet& fleet, Ses
     m_derivedNodes = deriveNodes(m_design);
 }
 
-bool ClusterEditor::usesStandIns(const Exercise& exercise, const SessionOptions& options)
+bool ClusterEditor::usesMocks(const Exercise& exercise, const SessionOptions& options)
 {
     return exercise.isCluster() && options.reach == Reach::Lab && !options.usesLegacyEditing;
 }
@@ -87,11 +87,11 @@ DesignConstraints ClusterEditor::constraints() const
 
 std::vector<NodeSpec> ClusterEditor::deriveNodes(const ClusterDesign& design) const
 {
-    if (!usesStandIns(m_exercise, m_options))
+    if (!usesMocks(m_exercise, m_options))
         return design.nodes;
-    auto out = withStandIns(design.nodes, design.site);
+    auto out = withMocks(design.nodes, design.site);
     const auto isLost = [&](const NodeSpec& node) { return node.isDerived && !findNodeByName(out, node.name); };
-    // A server goes on with its last good configuration, so it still needs that one's stand-ins.
+    // A server goes on with its last good configuration, so it still needs that one's mocks.
     if (std::ranges::any_of(m_derivedNodes, isLost) && !areConfigurationsReadable(design.nodes))
         for (const NodeSpec& node : m_derivedNodes)
             if (isLost(node))
@@ -180,7 +180,7 @@ Status ClusterEditor::performTypedChange(const LabCommand& command, Actor by)
     HALAB_TRY(m_runCommand(timed, by));
     *findNodeByName(m_design.nodes, command.node) = std::move(node);
     const auto previous = std::exchange(m_derivedNodes, deriveNodes(m_design));
-    HALAB_TRY(m_applier.applyStandIns(withTiming(m_derivedNodes), by));
+    HALAB_TRY(m_applier.applyMocks(withTiming(m_derivedNodes), by));
     if (!std::ranges::equal(previous, m_derivedNodes, {}, &NodeSpec::name, &NodeSpec::name))
         m_view.rebuildLinks();
     return {};

@@ -26,12 +26,12 @@ public:
     /// Carries out a command on the running nodes.
     using CommandRunner = std::function<Status(const LabCommand& command, Actor by)>;
 
-    /// All references must outlive the editor. `exercise` already has its stand-ins, if `options` asks for them.
+    /// All references must outlive the editor. `exercise` already has its mocks, if `options` asks for them.
     ClusterEditor(World& world, Exercise& exercise, Fleet& fleet, SessionView& view, const SessionOptions& options,
         CommandRunner runCommand);
 
-    /// Returns true if a lab that is opened with these options gets stand-ins for its real addresses.
-    static bool usesStandIns(const Exercise& exercise, const SessionOptions& options);
+    /// Returns true if a lab that is opened with these options gets mocks for its real addresses.
+    static bool usesMocks(const Exercise& exercise, const SessionOptions& options);
 
     /// Applies, undoes or redoes an edit. Reloads or restarts the nodes that need it.
     Result<std::string> redesign(const DesignEdit& change, Actor by);
@@ -49,7 +49,7 @@ private:
     /// Returns the nodes whose files the user sees and edits.
     const std::vector<NodeSpec>& editedNodes() const;
     DesignConstraints constraints() const;
-    /// Returns the nodes of `design` and their stand-ins.
+    /// Returns the nodes of `design` and their mocks.
     std::vector<NodeSpec> deriveNodes(const ClusterDesign& design) const;
     std::vector<NodeSpec> withTiming(std::vector<NodeSpec> nodes) const;
     Status performTypedChange(const LabCommand& command, Actor by);

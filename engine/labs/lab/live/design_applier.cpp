@@ -59,7 +59,7 @@ Status DesignApplier::apply(const Site& site, const std::vector<NodeSpec>& nodes
     return {};
 }
 
-Status DesignApplier::applyStandIns(const std::vector<NodeSpec>& nodes, Actor by)
+Status DesignApplier::applyMocks(const std::vector<NodeSpec>& nodes, Actor by)
 {
     const auto added = applyMembership(nodes, by);
     applyAddresses(nodes, added);

@@ -27,15 +27,15 @@ public:
     /// Returns an error if the change would move or remove something that is switched off or cut off.
     Status checkSite(const Site& site, const std::vector<NodeSpec>& nodes) const;
     Status apply(const Site& site, const std::vector<NodeSpec>& nodes, Actor by);
-    /// Applies only the stand-ins and their files, for a typed change that the user loads separately.
-    Status applyStandIns(const std::vector<NodeSpec>& nodes, Actor by);
+    /// Applies only the mocks and their files, for a typed change that the user loads separately.
+    Status applyMocks(const std::vector<NodeSpec>& nodes, Actor by);
 
     const std::map<std::string, NodeSpec>& removedNodes() const { return m_removedSpecs; }
 
 private:
     /// Removes the nodes that `specs` lacks, and adds the new ones in its order. Returns the new ones' names.
     std::set<std::string> applyMembership(const std::vector<NodeSpec>& specs, Actor by);
-    /// Updates what the stand-ins answer for, and makes the addresses of all nodes resolve.
+    /// Updates what the mocks answer for, and makes the addresses of all nodes resolve.
     void applyAddresses(const std::vector<NodeSpec>& specs, const std::set<std::string>& added);
     /// Stops a node and keeps its spec. The caller removes it from the exercise.
     void retireNode(const NodeSpec& node, Actor by);

@@ -32,8 +32,8 @@ IncidentRecord::IncidentRecord(Session& session, const Fleet& fleet, Host& stude
 
 void IncidentRecord::onEvent(const Event& event)
 {
-    if (!m_isStoryFinished)
-        m_story->onEvent(event);
+    if (!m_isTimelineFinished)
+        m_timeline->onEvent(event);
     const auto* node = m_session.exercise().node(event.node);
     if (field::actor(event) == "student" && (node == nullptr || node->kind != NodeKind::Target))
         m_hasChanged = true;
@@ -55,10 +55,10 @@ void IncidentRecord::scheduleCapture()
     });
 }
 
-std::shared_ptr<const StoryBuilder> IncidentRecord::finishStory()
+std::shared_ptr<const StepTimelineBuilder> IncidentRecord::finishTimeline()
 {
-    m_isStoryFinished = true;
-    return m_story;
+    m_isTimelineFinished = true;
+    return m_timeline;
 }
 
 void IncidentRecord::addSettings()

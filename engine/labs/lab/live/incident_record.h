@@ -7,7 +7,7 @@
 #include "exercise/incident_report.h"
 #include "host/host.h"
 #include "lab/session.h"
-#include "lab/words/step_story.h"
+#include "lab/words/step_timeline.h"
 
 namespace halab::lab {
 
@@ -22,7 +22,7 @@ public:
     /// Returns the candidate evidence lines. Returns nullptr until the first capture is complete.
     const EvidenceLines& lines() const { return m_completeLines; }
     /// Stops adding events to the timeline, and returns it.
-    std::shared_ptr<const StoryBuilder> finishStory();
+    std::shared_ptr<const StepTimelineBuilder> finishTimeline();
 
 private:
     void scheduleCapture();
@@ -40,10 +40,10 @@ private:
     Host& m_student;
     std::vector<std::string> m_lines;
     EvidenceLines m_completeLines;
-    std::shared_ptr<StoryBuilder> m_story = std::make_shared<StoryBuilder>();
+    std::shared_ptr<StepTimelineBuilder> m_timeline = std::make_shared<StepTimelineBuilder>();
     std::size_t m_captureCount = 0;
     bool m_hasChanged = false; ///< True once the student has changed more than the state of an app.
-    bool m_isStoryFinished = false;
+    bool m_isTimelineFinished = false;
     Timer m_timer;
 };
 

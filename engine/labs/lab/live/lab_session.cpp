@@ -1,7 +1,7 @@
 #include "lab/live/lab_session.h"
 
 #include "base/i18n.h"
-#include "cluster/design/stand_ins.h"
+#include "cluster/design/mocks.h"
 #include "cluster/nodes/binaries.h"
 #include "cluster/nodes/faults.h"
 #include "cluster/nodes/kinds.h"
@@ -26,6 +26,7 @@
 #include <algorithm>
 #include <array>
 #include <cmath>
+#include <ranges>
 #include <utility>
 
 namespace halab::lab {
@@ -130,8 +131,8 @@ Result<std::unique_ptr<Session>> Session::open(SessionOptions options, Exercise 
         options.seed = exercise.seed;
     const auto warmUp = estimateSkippableWarmUp(options, exercise);
     translate(machine->host().disk(), I18n::language(), exercise);
-    if (ClusterEditor::usesStandIns(exercise, options))
-        exercise.nodes = withStandIns(std::move(exercise.nodes), exercise.site);
+    if (ClusterEditor::usesMocks(exercise, options))
+        exercise.nodes = withMocks(std::move(exercise.nodes), exercise.site);
     auto world = session_detail::makeWorld(options);
     HALAB_TRY(world);
     if (warmUp)
@@ -368,7 +369,7 @@ void LabSession::tick()
     // Hidden faults are drawn as soon as finding them is no longer the puzzle.
     const auto& steps = m_exercise.steps;
     const auto hidesCause = [](const Step& step) { return step.kind.hidesCause; };
-    const auto afterLastDiagnosis = steps.rend() - std::find_if(steps.rbegin(), steps.rend(), hidesCause);
+    const auto afterLastDiagnosis = steps.rend() - std::ranges::find_if(std::views::reverse(steps), hidesCause);
     if (m_runner->isFinished() || (afterLastDiagnosis > 0 && m_runner->currentStep() >= afterLastDiagnosis))
         m_wires->revealHiddenFaults();
     m_poller->tick([this](const std::string& node) { return m_fleet->isUp(node); });
@@ -475,7 +476,7 @@ Snapshot LabSession::fullSnapshot()
     out.guide.finishText = m_view->withPublishedAddresses(std::move(out.guide.finishText));
     if (out.guide.incident && out.guide.finished) {
         auto report = *out.guide.incident->report;
-        report.story = m_incidentRecord->finishStory();
+        report.timeline = m_incidentRecord->finishTimeline();
         for (auto& fault : report.faults)
             fault.proofCommand = m_view->withPublishedAddresses(std::move(fault.proofCommand));
         out.guide.incident->report = std::make_shared<const IncidentReport>(std::move(report));

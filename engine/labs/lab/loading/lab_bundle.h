@@ -40,7 +40,7 @@ public:
     std::string digest() const;
     const Files& files() const { return m_files; }
     const std::string& id() const { return m_id; } ///< The lab id from lab.yaml.
-    /// Returns the copy for a pack or a class: without the teacher's notes.md, and with stand-ins for its secrets. The
+    /// Returns the copy for a pack or a class: without the teacher's notes.md, and with mocks for its secrets. The
     /// comment "# halab: allow secret" in lab.yaml declares that they are made up, so that they stay. `removals`
     /// receives the place of each removed secret.
     Result<LabBundle> forStudents(std::vector<std::string>* removals = nullptr) const;

@@ -4,7 +4,7 @@
 #include "host/vocabulary.h"
 #include "lab/recording/recorded_snapshot_builder.h"
 #include "lab/recording/regrader.h"
-#include "lab/words/step_story.h"
+#include "lab/words/step_timeline.h"
 #include "tracking/event_fields.h"
 
 #include <algorithm>
@@ -49,7 +49,7 @@ public:
 
     void onEvent(const Event& event)
     {
-        m_story.onEvent(event);
+        m_timeline.onEvent(event);
         if (event.kind == kind::stepStarted)
             return onStepStarted(event);
         if (event.kind != kind::checkChanged || event.fieldText("verdict") == verdictName(ExerciseVerdict::Unknown))
@@ -61,7 +61,7 @@ public:
 
     void finish(Time end)
     {
-        for (const auto& block : m_story.blocks())
+        for (const auto& block : m_timeline.blocks())
             addMoment(block, end);
         for (std::size_t i = 0; i < m_summary.steps.size(); ++i) {
             auto& step = m_summary.steps[i];
@@ -74,13 +74,13 @@ public:
 private:
     /// Adds a line that describes the activity `block` to the summary of the step in which the activity began. Repeated
     /// reminders and lines beyond momentsPerStepMax are counted but not listed. Commands are always listed.
-    void addMoment(const StoryBlock& block, Time end)
+    void addMoment(const TimelineBlock& block, Time end)
     {
         const auto next = std::ranges::upper_bound(m_stepStarts, block.event, {}, &StepStartEvent::event);
         if (next == m_stepStarts.begin())
             return;
         auto& step = m_summary.steps[(next - 1)->step];
-        const auto text = storyLine(block, end);
+        const auto text = timelineLine(block, end);
         const bool isRepeatedReminder =
             block.isReminder && std::ranges::contains(step.moments, text, &NarratedMoment::text);
         if ((step.moments.size() < momentsPerStepMax && !isRepeatedReminder) || block.isCommand)
@@ -132,7 +132,7 @@ private:
     std::vector<LastVerdict> m_lastVerdicts;
     std::size_t m_currentStep = static_cast<std::size_t>(-1); ///< Index of the current step; SIZE_MAX before the first.
     std::vector<StepStartEvent> m_stepStarts; ///< The events at which the exercise's steps started, sorted by event id.
-    StoryBuilder m_story;
+    StepTimelineBuilder m_timeline;
 };
 
 } // namespace

@@ -31,7 +31,7 @@ struct EventTemplates {
     /// The template that completes a sentence starting with "You", e.g. "stopped {node}". Empty if the event is never a
     /// deliberate action.
     std::string_view command = {};
-    /// Short form for the node's row in the run's timeline (step_story.h), e.g. "stopped by you".
+    /// Short form for the node's row in the run's timeline (step_timeline.h), e.g. "stopped by you".
     std::string_view brief = {};
 };
 
@@ -40,7 +40,7 @@ const std::map<std::string_view, EventTemplates>& eventTemplates();
 /// Formats `event` without its node's name, e.g. "finds webhook down: connection refused". Returns an empty string if
 /// eventTemplates() has no text for this kind of event.
 std::string formatEventText(const Event& event);
-/// Returns a short label for `event`, shown in its node's row of the step timeline (step_story.h). Returns an empty
+/// Returns a short label for `event`, shown in its node's row of the step timeline (step_timeline.h). Returns an empty
 /// string if the timeline omits this kind of event.
 std::string formatEventBrief(const Event& event);
 /// Returns a description of `event` for live display, without the node's name. Returns an empty string for routine

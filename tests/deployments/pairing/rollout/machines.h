@@ -15,13 +15,13 @@
 
 namespace halab::test {
 
-class StandInMachines {
+class MockMachines {
 public:
     /// The content, mode, owner and group of each file, by its path on the machine.
     using Snapshot = std::map<std::string, std::string>;
 
     /// Commands may name `systemFolders`, a regular expression such as "/etc", which then start at the machine's root.
-    explicit StandInMachines(const std::string& systemFolders)
+    explicit MockMachines(const std::string& systemFolders)
         : m_systemPath(*Regex::compile("(?m)(^|[ '=])(" + systemFolders + ")"))
     {
         namespace fs = std::filesystem;

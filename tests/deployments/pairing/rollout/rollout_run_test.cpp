@@ -18,14 +18,14 @@ namespace {
 constexpr std::array stackKinds{"compose", "units", "compose", "units", "packages"};
 
 /// Returns the paths whose content, mode or owner differs, or that only one snapshot has.
-std::string findChangedPaths(const StandInMachines::Snapshot& before, const StandInMachines::Snapshot& after)
+std::string findChangedPaths(const MockMachines::Snapshot& before, const MockMachines::Snapshot& after)
 {
-    StandInMachines::Snapshot out;
+    MockMachines::Snapshot out;
     std::ranges::set_symmetric_difference(before, after, std::inserter(out, out.end()));
-    return joined(out, " ", &StandInMachines::Snapshot::value_type::first);
+    return joined(out, " ", &MockMachines::Snapshot::value_type::first);
 }
 
-StandInMachines::Snapshot selectPrivateFiles(StandInMachines::Snapshot files)
+MockMachines::Snapshot selectPrivateFiles(MockMachines::Snapshot files)
 {
     std::erase_if(files, [](const auto& file) { return file.second.find(privateMark) == std::string::npos; });
     return files;
@@ -36,15 +36,14 @@ StandInMachines::Snapshot selectPrivateFiles(StandInMachines::Snapshot files)
 class PairRolloutRunTest : public QObject {
     Q_OBJECT
 
-    std::unique_ptr<StandInMachines> m_machines;
+    std::unique_ptr<MockMachines> m_machines;
     VariedStack m_stack;
     pairing::PairOptions m_options;
 
     void install(const std::string& kind, unsigned seed, bool hasTwoMachines)
     {
         std::mt19937 random(seed);
-        m_machines =
-            std::make_unique<StandInMachines>(kind == "compose" ? "/etc/sysctl" : "/etc/|/lib/systemd|/var/lib");
+        m_machines = std::make_unique<MockMachines>(kind == "compose" ? "/etc/sysctl" : "/etc/|/lib/systemd|/var/lib");
         StackInstaller installer(*m_machines, random);
         if (kind == "compose")
             m_stack = installer.installCompose();
@@ -89,7 +88,7 @@ class PairRolloutRunTest : public QObject {
     std::string findDifferentConfiguration() const
     {
         const auto select = [&](const std::string& machine, const std::string& folder) {
-            StandInMachines::Snapshot out;
+            MockMachines::Snapshot out;
             for (const auto& [path, text] : m_machines->snapshot(machine))
                 for (const char* name : {"/prometheus.yml", "/alertmanager.yml", "/rules/", "/secrets/"})
                     if (path.starts_with(folder + name))

@@ -1,6 +1,6 @@
 #pragma once
 
-// Installs a single Prometheus and Alertmanager on the first of two stand-in machines, in a layout that a seed chooses.
+// Installs a single Prometheus and Alertmanager on the first of two mock machines, in a layout that a seed chooses.
 
 #include "pairing/rollout/machines.h"
 
@@ -22,7 +22,7 @@ struct VariedStack {
 
 class StackInstaller {
 public:
-    StackInstaller(const StandInMachines& machines, std::mt19937& random)
+    StackInstaller(const MockMachines& machines, std::mt19937& random)
         : m_machines(machines)
         , m_random(random)
     {
@@ -159,7 +159,7 @@ private:
             errno == EINVAL);
     }
 
-    const StandInMachines& m_machines;
+    const MockMachines& m_machines;
     std::mt19937& m_random;
 };
 

@@ -222,8 +222,8 @@ private Q_SLOTS:
     }
 
     /// Host names and addresses in the user's files resolve to lab nodes, also for HTTPS and SMTP.
-    void routesExternalNamesToStandIns_data() { runtimes_data(); }
-    void routesExternalNamesToStandIns()
+    void routesExternalNamesToMocks_data() { runtimes_data(); }
+    void routesExternalNamesToMocks()
     {
         QFETCH(const QString, runtime);
         const TempClusterFolder folder(std::map<std::string, std::string>{{"lab.yaml", R"(halab: 1

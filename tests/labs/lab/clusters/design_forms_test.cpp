@@ -1,10 +1,10 @@
-// Tests the forms of a design: the lines that they write, wrong values, stand-ins, the undo history and the export.
+// Tests the forms of a design: the lines that they write, wrong values, mocks, the undo history and the export.
 
 #include "base/text.h"
 #include "cluster/design/cluster_design.h"
 #include "cluster/design/forms/test_alert.h"
 #include "cluster/design/link_settings.h"
-#include "cluster/design/stand_ins.h"
+#include "cluster/design/mocks.h"
 #include "convert/cluster.h"
 #include "convert/design_deployment.h"
 #include "convert/routing_texts.h"
@@ -445,7 +445,7 @@ private Q_SLOTS:
         QVERIFY(started == std::set<std::string>({"prometheus-1", "prometheus-2"}));
     }
 
-    void typedServiceGetsStandInAndKeepsItWhileTheFileIsBroken()
+    void typedServiceGetsMockAndKeepsItWhileTheFileIsBroken()
     {
         test::OpenedCluster cluster(convert::buildCluster({}));
         Session& session = cluster.session();

@@ -2,7 +2,7 @@
 
 #include "cluster/nodes/kubernetes/manifests.h"
 #include "lab/words/event_text.h"
-#include "lab/words/step_story.h"
+#include "lab/words/step_timeline.h"
 #include "lab/zoned_pair.h"
 #include "support/registry.h"
 
@@ -300,9 +300,9 @@ private Q_SLOTS:
         QVERIFY(snapshot.nodes.front().machine.empty() && snapshot.site.machines.front().isCordoned);
     }
 
-    void storyShowsEachOutageWithReason()
+    void timelineShowsEachOutageWithReason()
     {
-        halab::lab::StoryBuilder story;
+        halab::lab::StepTimelineBuilder story;
         auto session = halab::test::pair::openSession({.labFolder = {}, .runtime = "simulated"},
             kubernetesLabFiles(statefulSetYaml("livenessProbe: {READY, periodSeconds: 2}")));
         QVERIFY(session && halab::test::pair::runCommands(**session, "wait 1s"));

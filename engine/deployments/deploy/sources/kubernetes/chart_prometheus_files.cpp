@@ -90,7 +90,7 @@ void expandAlertGroups(Node& alerts)
 
 } // namespace
 
-bool isStandInChartJob(const yaml::Node& job)
+bool isMockChartJob(const yaml::Node& job)
 {
     return memberText(&job, "job_name") == "kubernetes-pods" && memberOf(&job, "relabel_configs") == nullptr;
 }

@@ -103,7 +103,7 @@ void installStackChart(const HelmRelease& release, ManifestCluster& cluster);
 void installAlertmanagerChart(const HelmRelease& release, ManifestCluster& cluster);
 void installPrometheusChart(const HelmRelease& release, ManifestCluster& cluster);
 /// Returns true for the scrape job that stands for the discovery jobs of the chart `prometheus`.
-bool isStandInChartJob(const yaml::Node& job);
+bool isMockChartJob(const yaml::Node& job);
 /// Adds the ConfigMap `name` of the chart `prometheus`, with prometheus.yml and the rule files. `alertmanagers` are the
 /// addresses of the pods of its subchart.
 void addPrometheusChartFiles(const HelmRelease& unmerged, const std::string& name,

@@ -9,7 +9,7 @@
 #include "cluster/design/forms/form_definition.h"
 #include "cluster/design/forms/scrape_jobs.h"
 #include "cluster/design/link_settings.h"
-#include "cluster/design/stand_in_nodes.h"
+#include "cluster/design/mock_nodes.h"
 #include "cluster/nodes/kinds.h"
 #include "cluster/nodes/names.h"
 #include "cluster/nodes/release.h"

@@ -75,11 +75,11 @@ Status removeDesignPart(ClusterDesign& design, const DesignPart& part, const std
 /// Returns the names of all parts of this kind.
 std::vector<std::string> listDesignParts(const ClusterDesign& design, PartKind kind);
 
-/// Returns each job and receiver with each node that it leads to. `nodes` includes the stand-ins.
+/// Returns each job and receiver with each node that it leads to. `nodes` includes the mocks.
 std::vector<std::pair<DesignPart, std::string>> listNodesOfParts(const std::vector<NodeSpec>& nodes);
 
 /// Returns the parts that the card of `node` shows: the server, or the jobs or receivers that lead to it. `nodes`
-/// includes the stand-ins.
+/// includes the mocks.
 std::vector<DesignPart> findPartsOfNode(const std::vector<NodeSpec>& nodes, const std::string& node);
 
 /// Returns the severity for urgent alerts that a route of the design asks for, or std::nullopt.

@@ -14,8 +14,8 @@
 #include "cluster/design/forms/yaml_settings.h"
 #include "cluster/design/lab_text.h"
 #include "cluster/design/link_settings.h"
+#include "cluster/design/mock_secrets.h"
 #include "cluster/design/receiver_route.h"
-#include "cluster/design/secret_stand_ins.h"
 #include "redact/redactor.h"
 #include "settings/recommended_settings.h"
 #include "settings/severities.h"
@@ -142,7 +142,7 @@ bool isSettingUsed(const ServiceSetting& setting, const FormValues& values)
 std::string defaultSecretPath(const yaml::Node& config, const ServiceSetting& setting, const FormValues& values)
 {
     std::string folder = "/etc/alertmanager/secrets";
-    for (const auto& file : listSecretStandIns(config, "/").files)
+    for (const auto& file : listSecretMocks(config, "/").files)
         if (file.first.find("/secrets/") != std::string::npos)
             folder = folderOf(file.first);
     const std::string name = formValue(values, nameField);

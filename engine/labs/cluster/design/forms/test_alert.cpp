@@ -9,7 +9,7 @@
 #include "base/yaml_access.h"
 #include "cluster/design/forms/alerting_rules.h"
 #include "cluster/design/link_settings.h"
-#include "cluster/design/stand_ins.h"
+#include "cluster/design/mocks.h"
 #include "cluster/nodes/headless_cluster.h"
 #include "cluster/nodes/kinds.h"
 #include "cluster/nodes/release.h"
@@ -97,7 +97,7 @@ Result<std::string> simulateTestAlert(const ClusterDesign& design, const std::st
     const auto labels = server ? chooseTestLabels(design, *server, receiver) : std::nullopt;
     if (!labels)
         return fail(ErrorKind::NotFound, I18n::tr("HA Lab finds no labels that lead to this receiver."));
-    const auto allNodes = withStandIns(design.nodes, design.site);
+    const auto allNodes = withMocks(design.nodes, design.site);
     auto nodes = allNodes;
     std::erase_if(
         nodes, [&](const NodeSpec& node) { return node.name != server->name && node.kind != NodeKind::Receiver; });

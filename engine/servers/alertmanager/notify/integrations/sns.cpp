@@ -58,7 +58,7 @@ private:
         const auto url = requestUrl(render(attempt, "api_url"));
         if (!url)
             return refuse(url.error().message, true);
-        // A lab's stand-in needs no keys.
+        // A lab's mock needs no keys.
         if (keys.accessKey.empty() && !speaksPlainly(host().network(), {url->host, url->portOrDefault()}))
             return refuse("sns needs sigv4.access_key and sigv4.secret_key here: keys of the environment, of a profile "
                           "or a role are not looked for");
