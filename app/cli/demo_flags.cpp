@@ -27,7 +27,7 @@ int presentInWindow(
         arguments.emplace_back("--open-to-pages");
     for (const auto& folder : options.binaries)
         arguments.push_back("--binaries=" + folder);
-    arguments.insert(arguments.end(), names.begin(), names.end());
+    arguments.append_range(names);
     return openWindow(arguments);
 }
 

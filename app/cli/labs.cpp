@@ -21,6 +21,7 @@
 #include <algorithm>
 #include <iterator>
 #include <optional>
+#include <ranges>
 
 namespace halab::app {
 
@@ -58,7 +59,7 @@ std::vector<lab::ExerciseSummary> allLabs()
     std::vector<lab::ExerciseSummary> labs;
     auto course = loadCourseWithUserLabs();
     for (auto& chapter : course.chapters)
-        std::move(chapter.exercises.begin(), chapter.exercises.end(), std::back_inserter(labs));
+        labs.append_range(std::views::as_rvalue(chapter.exercises));
     return labs;
 }
 

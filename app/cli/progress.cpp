@@ -264,7 +264,7 @@ void Progress::moves(const lab::StepView& step)
 void Progress::findings(const lab::CheckView& check)
 {
     for (const auto& one : check.findings) {
-        if (std::ranges::find(m_findings, one) == m_findings.end())
+        if (!std::ranges::contains(m_findings, one))
             terminal::line("    ! " + one.message + "  (" + formatSettingLocation(one.node, one.file, one.line) + ")");
     }
     if (m_findings.size() > check.findings.size() && !check.findings.empty())

@@ -13,7 +13,7 @@ int requestSlides(const SlidesRequest& request)
     const auto& lab = request.lab;
     Arguments arguments{"slides", request.hasNotes ? "notes" : "", lab.runtime, lab.timing, std::to_string(lab.seed),
         request.language, request.path, std::string(labPartName(lab.part))};
-    arguments.insert(arguments.end(), request.names.begin(), request.names.end());
+    arguments.append_range(request.names);
     return openWindow(arguments);
 }
 

@@ -14,6 +14,7 @@ constexpr qsizetype comparedLengthMax = 100;
 int typoDistance(const QString& a, const QString& b)
 {
     QList<int> row(b.size() + 1), previous, beforePrevious;
+    // NOLINTNEXTLINE(modernize-use-ranges): the web build lacks std::ranges::iota
     std::iota(row.begin(), row.end(), 0);
     for (qsizetype i = 1; i <= a.size(); ++i) {
         beforePrevious = std::exchange(previous, row);

@@ -25,7 +25,7 @@ namespace {
 
 bool hasTopLevelKey(const std::string& text, const std::string& key)
 {
-    return text.starts_with(key + ":") || text.find("\n" + key + ":") != std::string::npos;
+    return text.starts_with(key + ":") || text.contains("\n" + key + ":");
 }
 
 /// Returns the command that takes such a file by itself, or nullptr. `text` is empty if it was not read.
@@ -112,9 +112,8 @@ std::string suggestNextCommand(const deploy::DeploymentInput& input, const Error
         return options.command + " " + options.arguments;
     const auto needsTool = [&](const auto& file) {
         const auto name = fileNameOf(file.first);
-        return name == "Chart.yaml"
-            ? deploy::kubernetes::hasServerTemplates(input, folderOf(file.first))
-            : name.starts_with("kustomization.") && file.second.find("github.com/") != std::string::npos;
+        return name == "Chart.yaml" ? deploy::kubernetes::hasServerTemplates(input, folderOf(file.first))
+                                    : name.starts_with("kustomization.") && file.second.contains("github.com/");
     };
     if (!options.render && std::ranges::any_of(input.files, needsTool))
         return options.command + " " + options.arguments + " --render";

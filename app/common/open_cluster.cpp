@@ -160,7 +160,7 @@ Result<convert::ClusterFiles> readAsCluster(
     const auto absolute = [](const std::string& path) {
         return QFileInfo(QString::fromStdString(path)).absoluteFilePath().toStdString();
     };
-    if (options.rendersWithTools || std::ranges::find(paths, "-") != paths.end()) // these cannot be read again
+    if (options.rendersWithTools || std::ranges::contains(paths, "-")) // these cannot be read again
         return cluster;
     cluster->files[convert::importedChecksumsFileName] = convert::formatImportedChecksums(input->files);
     cluster->files[convert::importedFromFileName] = joined(paths, "\n", absolute) + "\n" +

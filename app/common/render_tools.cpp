@@ -87,7 +87,7 @@ Result<std::string> runRenderTool(const deploy::RenderCommand& command)
 std::string withRelativeComposePaths(const std::string& text, const std::string& folder)
 {
     static const Regex hostPath = *Regex::compile("^ +((source|file|context): /|- /.*:/.*:r[ow]$)");
-    if (text.find("\nservices:\n") == std::string::npos)
+    if (!text.contains("\nservices:\n"))
         return text;
     const QDir base(QDir(QString::fromStdString(folder)).absolutePath());
     auto lines = splitAt(text, '\n');

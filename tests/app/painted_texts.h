@@ -19,6 +19,7 @@
 
 #include <algorithm>
 #include <utility>
+#include <ranges>
 
 namespace halab::test {
 
@@ -83,10 +84,10 @@ inline QString findSplitWord(const PaintedText& first, const PaintedText& second
         second.bounds.left() >= first.bounds.right())
         return {};
     const auto isSeparator = [](QChar c) { return !c.isLetterOrNumber(); };
-    const auto lastGap = std::find_if(first.text.rbegin(), first.text.rend(), isSeparator);
+    const auto lastGap = std::ranges::find_if(std::views::reverse(first.text), isSeparator);
     const auto begin = first.text.right(std::distance(first.text.rbegin(), lastGap));
-    const auto end = second.text.left(
-        std::distance(second.text.begin(), std::find_if(second.text.begin(), second.text.end(), isSeparator)));
+    const auto end =
+        second.text.left(std::distance(second.text.begin(), std::ranges::find_if(second.text, isSeparator)));
     const bool areLetters = !begin.isEmpty() && begin.back().isLetter() && !end.isEmpty() && end.front().isLetter();
     // The word must end there, too, unless it fills the second line. Otherwise "de" and "l" would match "delay".
     const QRegularExpression word("(?<!\\p{L})" + begin + end + (end == second.text ? "" : "(?!\\p{L})"));

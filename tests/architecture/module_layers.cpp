@@ -84,9 +84,7 @@ std::string_view firstComponent(std::string_view path)
 
 std::optional<std::size_t> layerIndex(const ModuleLayers& layering, std::string_view path)
 {
-    const auto containsPath = [&](const auto& layer) {
-        return std::ranges::find(layer, firstComponent(path)) != layer.end();
-    };
+    const auto containsPath = [&](const auto& layer) { return std::ranges::contains(layer, firstComponent(path)); };
     const auto found = std::ranges::find_if(layering.layers, containsPath);
     return found == layering.layers.end() ? std::nullopt : std::optional<std::size_t>(found - layering.layers.begin());
 }

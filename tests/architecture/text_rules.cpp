@@ -45,8 +45,7 @@ const std::vector<RestrictedApi>& restrictedApis()
 
 bool isAllowed(std::string_view path, const std::vector<std::string_view>& allowedPrefixes)
 {
-    return std::any_of(allowedPrefixes.begin(), allowedPrefixes.end(),
-        [&](std::string_view prefix) { return path.starts_with(prefix); });
+    return std::ranges::any_of(allowedPrefixes, [&](std::string_view prefix) { return path.starts_with(prefix); });
 }
 
 /// Qt functions and classes that display a text or pass it to a screen reader.
@@ -90,8 +89,7 @@ void checkStatement(std::string_view path, std::string_view statement, int line,
         for (const auto display : displayCalls)
             if (containsWord(statement, display))
                 return report(std::string(display) + " with the engine's text as it is; use sanitizeText()");
-    if (hasUnsanitizedLabel(statement) &&
-        std::find(std::begin(trustedLabelFiles), std::end(trustedLabelFiles), path) == std::end(trustedLabelFiles))
+    if (hasUnsanitizedLabel(statement) && !std::ranges::contains(trustedLabelFiles, path))
         report("a menu or a button with a text that may hold a &; use sanitizeLabel()");
 }
 
@@ -121,7 +119,7 @@ std::vector<Violation> checkScript(std::string_view path, std::string_view text)
              "createContextualFragment", "DOMParser", "srcdoc", "eval", "Function"})
         if (containsWord(text, word)) {
             const auto before = text.substr(0, text.find(word));
-            const auto line = 1 + static_cast<int>(std::count(before.begin(), before.end(), '\n'));
+            const auto line = 1 + static_cast<int>(std::ranges::count(before, '\n'));
             violations.push_back({std::string(path), line,
                 std::string(word) + ", which reads markup or code out of a text; use textContent"});
         }
@@ -153,8 +151,8 @@ std::vector<Violation> checkOutputSanitizing(std::string_view path, std::string_
     const std::vector<std::string_view> escapesElsewhere{"engine/servers/alertmanager/api/assets.cpp",
         "engine/servers/prometheus/api/web_pages.cpp", "engine/servers/alertmanager/notify/mail/message.cpp",
         "engine/servers/receiver/receiver.cpp", "engine/core/host/web/static_files.cpp"};
-    if (text.find("\"text/html") != std::string_view::npos &&
-        text.find("#include \"base/html.h\"") == std::string_view::npos && !isAllowed(path, escapesElsewhere))
+    if (text.contains("\"text/html") && !text.contains("#include \"base/html.h\"") &&
+        !isAllowed(path, escapesElsewhere))
         violations.push_back({std::string(path), 1, "sends a page without escapeHtml() at hand"});
     return violations;
 }

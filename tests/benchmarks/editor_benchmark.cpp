@@ -102,7 +102,7 @@ int main(int argc, char** argv)
     measureUntil("all failures of the pair", [&] { return live.isFinished(); });
     edit("unlink");
     measureUntil("first red row of the pair without that link", [&] {
-        return std::ranges::count(live.verdict().rows, drill::VerdictTone::Error, &drill::VerdictRow::tone) > 0;
+        return std::ranges::contains(live.verdict().rows, drill::VerdictTone::Error, &drill::VerdictRow::tone);
     });
     measureUntil("the others, with their causes", [&] { return live.isFinished(); });
     edit("link");

@@ -19,7 +19,7 @@ int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size)
     std::size_t totalBytes = 0;
     for (const auto& [path, content] : archive->files) {
         for (const char* part : {"//", "/./", "/../", "\\"})
-            fuzz::require(('/' + path + '/').find(part) == std::string::npos);
+            fuzz::require(!('/' + path + '/').contains(part));
         totalBytes += content.size();
         entries.push_back({.name = "top/" + path, .bytes = content});
     }

@@ -29,8 +29,7 @@ bool hasJournal(const FolderState& state)
 
 bool holdsText(const FolderState& state, const std::string& text)
 {
-    return std::ranges::any_of(
-        state, [&](const auto& file) { return file.second.content.find(text) != std::string::npos; });
+    return std::ranges::any_of(state, [&](const auto& file) { return file.second.content.contains(text); });
 }
 
 /// Returns the paths in which the states differ. A repeated command may leave one more backup.
@@ -40,7 +39,7 @@ std::string listDifferences(const FolderState& state, const FolderState& other)
     std::ranges::set_symmetric_difference(state, other, std::inserter(differences, differences.end()));
     std::string out;
     for (const auto& file : differences)
-        if (file.first.find(".halab-backup/") == std::string::npos)
+        if (!file.first.contains(".halab-backup/"))
             out += file.first + ' ';
     return out;
 }

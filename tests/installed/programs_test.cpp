@@ -25,7 +25,7 @@ class InstalledProgramsTest : public QObject {
         if (!table.open(QIODevice::ReadOnly))
             return false;
         const auto lines = QString::fromLatin1(table.readAll()).split('\n');
-        return std::any_of(lines.begin(), lines.end(), [&](const QString& line) {
+        return std::ranges::any_of(lines, [&](const QString& line) {
             const auto fields = line.simplified().split(' ');
             return fields.value(3) == "0A" && sockets.contains("socket:[" + fields.value(9) + "]");
         });

@@ -347,7 +347,7 @@ Result<bool> replayFindings(const QCommandLineParser& commandLine)
     std::vector<drill::DrillRun> runs{{.failures = {}, .failureStart = scenario->failuresAt}};
     for (const drill::DrillFinding& finding : report.findings) {
         runs.front().failureEnd = runs.front().end = std::max(runs.front().end, finding.run.end);
-        if (!finding.run.failures.empty() && std::ranges::find(runs, finding.run) == runs.end())
+        if (!finding.run.failures.empty() && !std::ranges::contains(runs, finding.run))
             runs.push_back(finding.run);
     }
     std::list<Replay> replays;
@@ -362,8 +362,8 @@ Result<bool> replayFindings(const QCommandLineParser& commandLine)
             finding.run.failures.empty() ? replays.front() : *std::ranges::find(replays, finding.run, &Replay::run);
         const auto violations =
             judges.evaluate(replay.run(), replay.result()).at(drill::indexOf(finding.promise)).violations;
-        const bool isBroken = std::ranges::find(violations, drill::Exemption::None,
-                                  &drill::PromiseViolation::exemption) != violations.end();
+        const bool isBroken =
+            std::ranges::contains(violations, drill::Exemption::None, &drill::PromiseViolation::exemption);
         std::cout << (isBroken ? "broken too: " : "KEPT: ") << finding.id << ": " << finding.headline << " ("
                   << violations.size() << " breaches among " << replay.result().notifications.size()
                   << " notifications)\n";

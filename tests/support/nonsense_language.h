@@ -18,7 +18,7 @@ inline std::string translateToNonsense(const char* text, const char* /*note*/, i
     const std::string_view original = text;
     std::string out = nonsenseMarker + std::to_string(fnv1a(original, fnv1aOffset) % 1'000'000'007U);
     for (const char placeholder : std::string_view("987654321n"))
-        if (const std::string name{'%', placeholder}; original.find(name) != std::string_view::npos)
+        if (const std::string name{'%', placeholder}; original.contains(name))
             out += "~" + name;
     return out;
 }

@@ -49,7 +49,7 @@ public:
     /// Returns the generated lab.yaml, including its notes, for failure messages.
     const char* labYaml() const { return m_labYaml.c_str(); }
     /// Returns true if `text` occurs in the notes that were produced when the cluster was converted to a lab.
-    bool hasNote(const std::string& text) const { return m_notes.find(text) != std::string::npos; }
+    bool hasNote(const std::string& text) const { return m_notes.contains(text); }
 
     void runFor(Duration duration)
     {
@@ -67,8 +67,7 @@ public:
     {
         return int(std::ranges::count_if(m_events, [&](const Event& event) {
             return event.kind == kind && std::ranges::all_of(fields, [&](const auto& field) {
-                return (field.first == "node" ? event.node : event.fieldText(field.first)).find(field.second) !=
-                    std::string::npos;
+                return (field.first == "node" ? event.node : event.fieldText(field.first)).contains(field.second);
             });
         }));
     }

@@ -237,7 +237,7 @@ private:
     {
         for (const halab::lab::DesignLink& link : halab::lab::listDesignLinks(m_design.nodes))
             if (link.layer == layer && (node.empty() || link.to == node) && // one edit may remove several
-                std::ranges::count(halab::lab::listDesignLinks(m_design.nodes), link) > 0)
+                std::ranges::contains(halab::lab::listDesignLinks(m_design.nodes), link))
                 apply(makeLinkEdit(DesignEdit::unlink, link));
     }
 

@@ -104,7 +104,7 @@ private Q_SLOTS:
         QVERIFY(lesson.type("save " + copy).startsWith("Saved to"));
         lesson.type("add alertmanager");
         QVERIFY(lesson.type("save " + copy + '/').startsWith("Saved to"));
-        QVERIFY(readFile(copy + "/lab.yaml").find("alertmanager-3") != std::string::npos);
+        QVERIFY(readFile(copy + "/lab.yaml").contains("alertmanager-3"));
     }
 
     static void keepsFilesThatWereChangedElsewhere()

@@ -194,7 +194,7 @@ private Q_SLOTS:
             lesson.type("set prometheus-1 rules.yml groups.0.name hunter2");
         }
         const auto saved = halab::app::SavedRuns::load("edited").value_or(halab::lab::SavedRun());
-        QVERIFY(toJson(saved).find("hunter2") == std::string::npos);
+        QVERIFY(!toJson(saved).contains("hunter2"));
         const auto permissions = QFile::permissions(data.filePath("halab/edits/edited.json"));
         QVERIFY(
             permissions.testFlag(QFile::ReadOwner) && !permissions.testAnyFlags(QFile::ReadGroup | QFile::ReadOther));

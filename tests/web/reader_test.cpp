@@ -104,7 +104,7 @@ private:
     static bool hasState(const QJsonValue& node, const QString& state)
     {
         const auto states = node["properties"].toArray();
-        return std::any_of(states.begin(), states.end(), [&](const QJsonValue& property) {
+        return std::ranges::any_of(states, [&](const QJsonValue& property) {
             return property["name"] == state && property["value"]["value"].toVariant().toBool();
         });
     }

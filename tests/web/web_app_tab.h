@@ -45,7 +45,7 @@ public:
                                    ".then(() => window.halab ? halab.places() : '[]')")
                               .toString();
         const auto widgets = QJsonDocument::fromJson(text.toUtf8()).array();
-        const auto found = std::find_if(widgets.begin(), widgets.end(), [&](const QJsonValue& widget) {
+        const auto found = std::ranges::find_if(widgets, [&](const QJsonValue& widget) {
             return widget["name"].toString().startsWith(name) && !widget["disabled"].toBool() &&
                 (roles.isEmpty() || roles.contains(widget["role"].toInt()));
         });

@@ -137,7 +137,7 @@ void CommandSet::add(ConsoleCommand command)
 const ConsoleCommand* CommandSet::find(std::string_view name) const
 {
     const auto found = std::ranges::find_if(m_commands, [&](const ConsoleCommand& command) {
-        return command.name == name || std::ranges::count(command.aliases, name) > 0;
+        return command.name == name || std::ranges::contains(command.aliases, name);
     });
     return found == m_commands.end() ? nullptr : &*found;
 }

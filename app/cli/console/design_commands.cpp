@@ -32,7 +32,7 @@ CommandResponse runMoveCommand(lab::Session& session, const std::string& argumen
 CommandResponse runRemoveCommand(lab::Session& session, const std::string& name)
 {
     const auto& exercise = session.exercise();
-    const bool isMachineOrZone = exercise.site.machine(name) || std::ranges::count(exercise.site.zones, name) > 0;
+    const bool isMachineOrZone = exercise.site.machine(name) || std::ranges::contains(exercise.site.zones, name);
     const char* successPrefix = isMachineOrZone && !exercise.node(name) ? "Removed " : "";
     return applyTopologyChange(session, {.verb = lab::DesignEdit::remove, .name = name}, successPrefix);
 }

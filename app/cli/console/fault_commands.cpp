@@ -22,7 +22,7 @@ using FaultTarget = lab::FaultDefinition::Target;
 
 bool hasKubernetes(const lab::Exercise& exercise)
 {
-    return std::ranges::count(exercise.nodes, lab::NodeKind::Kubernetes, &lab::NodeSpec::kind) > 0;
+    return std::ranges::contains(exercise.nodes, lab::NodeKind::Kubernetes, &lab::NodeSpec::kind);
 }
 
 bool acceptsSeveralNodes(const lab::FaultDefinition& fault)
@@ -153,7 +153,7 @@ void addFaultCommands(CommandSet& commands)
         if (fault.target == FaultTarget::File || fault.target == FaultTarget::Flags)
             continue; // `edit`, `set` and `flag` cause these
         const bool isLink = fault.target == FaultTarget::Link;
-        const bool isPodFault = std::ranges::count(lab::faults(), fault.keyword, &lab::FaultDefinition::podKeyword) > 0;
+        const bool isPodFault = std::ranges::contains(lab::faults(), fault.keyword, &lab::FaultDefinition::podKeyword);
         commands.add({.name = std::string(fault.keyword),
             .arguments = isLink ? "FROM TO SETTING …" : faultArguments(fault),
             .summary = isLink

@@ -13,6 +13,7 @@
 
 #include <algorithm>
 #include <cmath>
+#include <ranges>
 
 namespace halab::app {
 
@@ -44,7 +45,7 @@ CommandResponse runSliderCommand(const CommandCall& call)
 {
     const auto snapshot = call.session.snapshot();
     const auto& steps = snapshot.guide.steps;
-    const auto step = std::find_if(steps.rbegin(), steps.rend(), std::mem_fn(&lab::StepView::offersSlider));
+    const auto step = std::ranges::find_if(std::views::reverse(steps), std::mem_fn(&lab::StepView::offersSlider));
     if (step == steps.rend() || !step->slider)
         return rejectCommand("No step has offered a slider so far.");
     const auto& slider = *step->slider;
@@ -142,7 +143,7 @@ CommandResponse answerQuestion(lab::Session& session, const lab::GuideQuestionVi
         chosen.push_back(
             label == choiceLabels.end() ? "" : question.choices[std::size_t(label - choiceLabels.begin())]);
     }
-    if (chosen.empty() || std::ranges::count(chosen, "") > 0 || (chosen.size() > 1 && !question.requiresAllCorrect)) {
+    if (chosen.empty() || std::ranges::contains(chosen, "") || (chosen.size() > 1 && !question.requiresAllCorrect)) {
         const auto [lowest, highest] = std::ranges::minmax(
             choiceLabels, {}, [](const std::string& label) { return std::pair(label.size(), label); });
         return rejectCommand(

@@ -28,7 +28,7 @@ void RunHistory::add(const Event& event)
     m_states.add({event});
     if (!describeNotableEvent(event).empty())
         keep(m_notableEvents, notableEventsMax);
-    if (std::ranges::count(diagnosisKinds, event.kind) > 0)
+    if (std::ranges::contains(diagnosisKinds, event.kind))
         keep(m_diagnosisEvents, diagnosisEventsMax);
 }
 

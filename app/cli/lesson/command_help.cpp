@@ -24,7 +24,7 @@ bool isEverydayCommand(const ConsoleCommand& command)
 
 bool textNamesAction(const std::string& text, std::string_view verb)
 {
-    return std::ranges::count(lab::findTextActions(text), verb, &lab::TextAction::verb) > 0;
+    return std::ranges::contains(lab::findTextActions(text), verb, &lab::TextAction::verb);
 }
 
 } // namespace

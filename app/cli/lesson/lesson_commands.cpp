@@ -119,7 +119,7 @@ void TerminalLesson::reopenCluster(const std::string& folder)
     auto options = m_options;
     options.labFolder = folder;
     const auto timings = lab::summarizeExercise(makeMachineHost()->host().disk(), folder).timings;
-    if (std::ranges::count(timings, options.timing) == 0)
+    if (!std::ranges::contains(timings, options.timing))
         options.timing.clear();
     m_controller.open(options);
 }
@@ -220,7 +220,7 @@ CommandResponse TerminalLesson::answer(const std::string& text) const
     const auto labels = labelChoices(*question);
     const auto named = std::ranges::find_if(
         question->choices, [&](const std::string& choice) { return question->displayText(choice) == text; });
-    const bool isNamed = named != question->choices.end() && std::ranges::count(labels, text) == 0;
+    const bool isNamed = named != question->choices.end() && !std::ranges::contains(labels, text);
     return answerQuestion(
         session(), *question, labels, isNamed ? labels[std::size_t(named - question->choices.begin())] : text);
 }

@@ -89,7 +89,7 @@ QString prepareLessonOptions(LessonRequest& request)
     const auto folder = QString::fromStdString(options.labFolder);
     auto id = isUserLab(folder) ? userLabId(folder) : QString::fromStdString(summary.id);
     options.hidesByChance = true;
-    const auto hasTiming = [&](const std::string& name) { return std::ranges::count(summary.timings, name) > 0; };
+    const auto hasTiming = [&](const std::string& name) { return std::ranges::contains(summary.timings, name); };
     if (const auto saved = SavedRuns::load(id); saved && hasTiming(saved->timing) &&
         (!request.hasChosenPart || saved->part == options.part) &&
         (options.timing.empty() || options.timing == saved->timing) &&

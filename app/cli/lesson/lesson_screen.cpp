@@ -18,6 +18,7 @@
 #include <algorithm>
 #include <iterator>
 #include <utility>
+#include <ranges>
 
 namespace halab::app {
 
@@ -190,7 +191,7 @@ std::vector<PhoneNotification> LessonScreen::takeNewNotifications(const std::str
         });
     };
     std::vector<PhoneNotification> out;
-    std::copy_if(phone.recentNotifications.rbegin(), phone.recentNotifications.rend(), std::back_inserter(out), isNew);
+    std::ranges::copy_if(std::views::reverse(phone.recentNotifications), std::back_inserter(out), isNew);
     return out;
 }
 

@@ -86,7 +86,7 @@ int printExplanations(std::vector<std::string> names)
         name = std::string(halab::explain::canonicalCauseName(name));
     std::string page;
     for (const lint::LintRule& rule : lint::rules())
-        if (names.empty() || std::ranges::find(names, rule.id) != names.end())
+        if (names.empty() || std::ranges::contains(names, rule.id))
             page += (page.empty() ? "" : "\n") + formatRuleExplanation(rule);
     for (const auto& name : names) {
         if (lint::findRule(name) != nullptr)
@@ -161,7 +161,7 @@ int checkDeploymentFiles(
     // The rule files that a unit test refers to are not what the user asks about.
     const std::string otherCommand = hasServers ? std::string() : suggestCommandFor(input, fileOptions.command);
     auto scrapReport = otherCommand.empty() ? lint::checkScraps(input) : lint::ScrapReport();
-    input.deployment.gaps.insert(input.deployment.gaps.end(), scrapReport.gaps.begin(), scrapReport.gaps.end());
+    input.deployment.gaps.append_range(scrapReport.gaps);
     std::ranges::move(scrapReport.findings, std::back_inserter(findings));
     const auto intentional = removeIntentionalFindings(disk, names, findings);
     const bool isLab = names.size() == 1 && findLab(names.front());

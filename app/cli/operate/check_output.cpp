@@ -124,7 +124,7 @@ void printTextFindings(std::vector<lint::CheckFinding> findings, const lint::Che
 /// Returns the line that ends the text report with a command to run next, or an empty string if there is none.
 std::string suggestAfterCheck(const deploy::DeploymentInput& input, const std::vector<lint::CheckFinding>& findings)
 {
-    const bool isSingle = std::ranges::count(findings, lint::singleReplica.id, &lint::CheckFinding::rule) > 0;
+    const bool isSingle = std::ranges::contains(findings, lint::singleReplica.id, &lint::CheckFinding::rule);
     if (std::string pair = isSingle ? suggestPair(input) : ""; !pair.empty())
         return pair;
     if (!findings.empty())

@@ -261,7 +261,7 @@ std::string formatVerdictTable(const DrillReport& report)
     std::size_t otherPairs = 0;
     for (const DrillRow& row : report.rows) {
         if (row.section == DrillRow::Section::Pairs &&
-            std::ranges::count(row.cells, DrillCell::Verdict::Broken, &DrillCell::verdict) == 0) {
+            !std::ranges::contains(row.cells, DrillCell::Verdict::Broken, &DrillCell::verdict)) {
             otherPairs += row.runsDone > 0 ? 1 : 0;
         } else if (row.runsDone > 0) {
             std::ranges::transform(row.cells, lines.emplace_back().begin(), formatVerdictCell);

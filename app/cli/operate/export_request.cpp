@@ -55,7 +55,7 @@ std::vector<std::string> summarizeSavedExport(
             out.push_back("  " + detail);
     }
     if (const auto verdict = exports::verdictToShow(exported)) { // The worst problem and the verdict come last.
-        out.insert(out.end(), verdict->caveats.begin(), verdict->caveats.end());
+        out.append_range(verdict->caveats);
         for (std::size_t i = verdict->problems.size(); i > 1; --i)
             out.push_back(describeProblem(verdict->problems[i - 1]));
         std::ranges::move(formatVerdictRows(*verdict), std::back_inserter(out));

@@ -20,7 +20,7 @@ namespace {
 
 using PairLines = std::vector<std::string>;
 
-void appendPairLines(PairLines& lines, const PairLines& more) { lines.insert(lines.end(), more.begin(), more.end()); }
+void appendPairLines(PairLines& lines, const PairLines& more) { lines.append_range(more); }
 
 PairLines wrapPairText(const std::string& prefix, const std::string& text)
 {

@@ -129,7 +129,7 @@ private:
     void printNewReadErrors(const std::vector<std::string>& readErrors) const
     {
         for (const auto& line : readErrors)
-            if (std::ranges::find(m_readErrors, line) == m_readErrors.end())
+            if (!std::ranges::contains(m_readErrors, line))
                 terminal::error("halab watch", line + ". Changes there do not show until it can be read again");
     }
 

@@ -114,7 +114,7 @@ bool lintLab(const Disk& disk, const std::string& folder)
             continue;
         }
         for (const auto& name : exercise->eventKinds) {
-            if (std::ranges::count(lab::knownEventKinds(), name.text) > 0)
+            if (std::ranges::contains(lab::knownEventKinds(), name.text))
                 continue;
             printOnce(file + ":" + std::to_string(name.line) + ":1: error: " + describeUnknownEvent(name.text) +
                 " [unknown-event]");

@@ -25,7 +25,7 @@ int newLab(const Arguments& arguments)
     if (names.size() != 1)
         return reportCommandError("halab new", "give one name or folder, such as: halab new first-steps");
     const auto& name = names.front();
-    const bool isPath = name == "." || name.find('/') != std::string::npos;
+    const bool isPath = name == "." || name.contains('/');
     const auto folder = isPath ? Result<std::string>(QDir(QString::fromStdString(name)).absolutePath().toStdString())
                                : folderForNewLab(name);
     if (!folder)

@@ -127,7 +127,7 @@ Status writePack(const std::string& output, CoursePack pack, const std::vector<s
     for (const auto& name : names) {
         auto lab = readLabForPack(disk, name);
         HALAB_TRY(lab);
-        if (std::ranges::count(pack.labs, lab->name, &CoursePack::Lab::name) > 0)
+        if (std::ranges::contains(pack.labs, lab->name, &CoursePack::Lab::name))
             return fail(ErrorKind::InvalidInput,
                 "two labs are called " + lab->name + ". Name each lab once, or rename one of the folders");
         pack.labs.push_back(std::move(*lab));

@@ -39,7 +39,7 @@ Result<SocketAddress> parseServeAddress(Host& host, const std::string& text)
         return SocketAddress{*ip, defaultServePort};
     if (text.find_first_not_of("0123456789") == std::string::npos)
         return http::parseListenAddress(host, local.toString() + ":" + text);
-    const bool hasPort = text.find(':') != std::string::npos;
+    const bool hasPort = text.contains(':');
     return http::parseListenAddress(host, hasPort ? text : text + ":" + std::to_string(defaultServePort));
 }
 

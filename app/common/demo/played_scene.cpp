@@ -26,8 +26,8 @@ std::vector<CardToken> selectSceneTokens(const std::vector<CardToken>& tokens, c
     for (const auto& alert : alerts) {
         for (const auto& token : tokens) {
             const auto title = token.title.toStdString(), name = title.substr(0, title.find(' '));
-            const bool matches = title.find(alert) != std::string::npos || title == tracking::alertTitle(name, alert);
-            if (matches && std::ranges::count(out, token) == 0)
+            const bool matches = title.contains(alert) || title == tracking::alertTitle(name, alert);
+            if (matches && !std::ranges::contains(out, token))
                 out.push_back(token);
         }
     }

@@ -38,12 +38,12 @@ SceneTimeline selectSceneTimeline(
     if (focus.range.count() > 0) // leaves room for the last label
         out.period = {.from = std::max<Time>(snapshot.startedAt, now - focus.range), .to = now + focus.range / 6};
     const auto isOmitted = [&](const lab::TimelineBlock& block) {
-        const auto isInLabels = [&](const std::string& alert) { return block.labels.find(alert) != std::string::npos; };
+        const auto isInLabels = [&](const std::string& alert) { return block.labels.contains(alert); };
         return focus.alerts.empty() ? isOffTopic(block, part.display)
                                     : !block.labels.empty() && std::ranges::none_of(focus.alerts, isInLabels);
     };
     const auto isNamed = [&](const std::string& node) {
-        return node.empty() || std::ranges::count(focus.rows, node) > 0;
+        return node.empty() || std::ranges::contains(focus.rows, node);
     };
     for (auto& row : timeline.rows(nodesInOrder(snapshot), out.period, now, part.display)) {
         std::erase_if(row.blocks, isOmitted);

@@ -54,7 +54,7 @@ lab::StepView withoutDuplicateExplanations(lab::StepView step)
 {
     for (const auto& prediction : step.predictions) {
         for (auto& check : step.checks) {
-            if (!check.text.empty() && prediction.explanation.find(check.text) != std::string::npos) {
+            if (!check.text.empty() && prediction.explanation.contains(check.text)) {
                 check.text.clear();
                 if (check.latencyParts.empty())
                     check.elapsed = {};

@@ -50,7 +50,8 @@ Result<std::vector<ZipEntry>> readPageAssets(const std::string& index, const Dis
         names.emplace_back("copyright.txt");
     for (auto at = index.find("'halab."); at != std::string::npos; at = index.find("'halab.", at + 1)) {
         const auto end = index.find_first_not_of("abcdefghijklmnopqrstuvwxyz0123456789.", at + 1);
-        if (auto name = index.substr(at + 1, end - at - 1); name.ends_with(".gz") && !std::ranges::count(names, name))
+        if (auto name = index.substr(at + 1, end - at - 1);
+            name.ends_with(".gz") && !std::ranges::contains(names, name))
             names.push_back(std::move(name));
     }
     std::vector<ZipEntry> files;
@@ -93,7 +94,7 @@ Result<CoursePack> parseCoursePack(std::string_view text)
     CoursePack pack{.title = (*value)["title"].text(), .isScorm = (*value)["scorm"].boolOr(false), .labs = {}};
     for (std::size_t i = 0; i < labs.size(); ++i) {
         CoursePack::Lab lab{.name = labs.at(i)["name"].text()};
-        if (lab.name.empty() || lab.name.starts_with('.') || lab.name.find('/') != std::string::npos)
+        if (lab.name.empty() || lab.name.starts_with('.') || lab.name.contains('/'))
             return fail(ErrorKind::InvalidInput, "“" + lab.name + "” is not the name of a lab");
         if (const auto* files = labs.at(i)["files"].string()) {
             auto bundle = lab::LabBundle::fromBytes(base64Decode(*files).value_or(""));
@@ -112,10 +113,10 @@ Result<std::vector<ZipEntry>> buildPackFiles(const CoursePack& pack, const Disk&
     if (!index)
         return fail(
             ErrorKind::NotFound, pageFolder + " has no index.html. Name the folder of the web app with --folder");
-    if (index->find(packScriptPrefix) != std::string::npos)
+    if (index->contains(packScriptPrefix))
         return fail(ErrorKind::InvalidInput, pageFolder + " is packed already. Name the web app that came with HA Lab");
     const auto headEnd = index->find("</head>");
-    if (headEnd == std::string::npos || index->find("var packing = ") == std::string::npos)
+    if (headEnd == std::string::npos || !index->contains("var packing = "))
         return fail(ErrorKind::InvalidInput, pageFolder + " does not hold the web app of this release of HA Lab");
     const auto json = toJson(pack); // Contains no "<", which could end the script element.
     if (json.size() > CoursePack::bytesMax)

@@ -120,7 +120,7 @@ std::string ScrapeHistory::lastTargetDown(const std::vector<std::string>& target
     Time last = zeroTime;
     for (const auto& [key, series] : m_series) {
         const auto [begin, end] = scrapesUntil(key.first, key.second, moment);
-        if (begin == end || std::prev(end)->lastWentDownAt <= last || std::ranges::count(targets, key.second) == 0)
+        if (begin == end || std::prev(end)->lastWentDownAt <= last || !std::ranges::contains(targets, key.second))
             continue;
         last = std::prev(end)->lastWentDownAt;
         out = key.second;

@@ -35,7 +35,7 @@ std::vector<std::string> scrapedNodes(const lab::Snapshot& snapshot, const Predi
 bool serversWatchEachOther(const lab::Snapshot& snapshot, const std::vector<std::string>& servers)
 {
     const auto joinsServers = [&](const lab::LinkView& link) {
-        return link.layer == lab::LinkLayer::Scrape && std::ranges::count(servers, link.to) > 0;
+        return link.layer == lab::LinkLayer::Scrape && std::ranges::contains(servers, link.to);
     };
     return servers.size() == 2 && std::ranges::count_if(snapshot.links, joinsServers) == 2;
 }

@@ -74,8 +74,7 @@ bool isOffTopic(const lab::TimelineBlock& block, const lab::TopologyDisplayOptio
 {
     const auto subject =
         block.kind == lab::TimelineBlock::Kind::Silence ? lab::StepEvidence::Silence : lab::StepEvidence::Alert;
-    return display.evidence == subject && !block.labels.empty() &&
-        block.labels.find(display.evidenceSubject) == std::string::npos;
+    return display.evidence == subject && !block.labels.empty() && !block.labels.contains(display.evidenceSubject);
 }
 
 void hideReminder(lab::TimelineBlock& block)

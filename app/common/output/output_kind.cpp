@@ -69,7 +69,7 @@ bool hasIntactSeal(OutputKind kind, std::string_view sealed)
 bool isOwnWorkbook(std::string_view content)
 {
     auto archive = unzip(content);
-    return archive && archive->files["docProps/core.xml"].find("lastModifiedBy>HA Lab<") != std::string::npos;
+    return archive && archive->files["docProps/core.xml"].contains("lastModifiedBy>HA Lab<");
 }
 
 } // namespace

@@ -142,7 +142,7 @@ QList<QueryTerm> parseQueryTerms(const LabSearchIndex& index, const QString& que
             term.weight = std::log(1 + static_cast<double>(index.labs.size()) / static_cast<double>(count));
         else
             term.weight = occursInAnyText(index, term.stem) ? stepWordWeight : foreignWordWeight;
-        if (std::ranges::count(terms, term.term, &QueryTerm::term) == 0)
+        if (!std::ranges::contains(terms, term.term, &QueryTerm::term))
             terms << term;
     }
     return terms;

@@ -46,7 +46,7 @@ TalkPart planItem(const TalkItem& item, const TalkItem* next, const std::string&
     return {.title = item.numberedTitle(),
         .cards = {item.hasHandOver ? makeHandOverCard(item) : makeExerciseCard(item)},
         .labFolder = item.lab.folder,
-        .timing = std::ranges::count(item.lab.timings, timing) > 0 ? timing : std::string(),
+        .timing = std::ranges::contains(item.lab.timings, timing) ? timing : std::string(),
         .demoMinutes = item.demoMinutes,
         .assignment = item.hasHandOver ? assignment : TalkAssignment()};
 }
@@ -144,7 +144,7 @@ Result<Talk> planNamedTalk(const std::vector<std::string>& names, const std::str
         talk = *track;
     else
         return std::unexpected(suggestTrack(names.front(), folder.error()));
-    if (talk && !timing.empty() && std::ranges::count(talk->parts, timing, &TalkPart::timing) == 0)
+    if (talk && !timing.empty() && !std::ranges::contains(talk->parts, timing, &TalkPart::timing))
         return fail(ErrorKind::NotFound, "none of these labs has the timing '" + timing + "'");
     return talk;
 }

@@ -27,7 +27,7 @@ bool isRoutine(const Event& event)
 {
     static constexpr std::array<std::string_view, 6> routineKinds{
         kind::gossipSend, kind::gossipReceive, kind::scrapeOk, kind::scrapeFailed, kind::log, kind::labPace};
-    return std::ranges::find(routineKinds, event.kind) != routineKinds.end();
+    return std::ranges::contains(routineKinds, event.kind);
 }
 
 /// Returns true if infrequent snapshots suffice: the lab runs at normal speed or slower, and no node or check shows a

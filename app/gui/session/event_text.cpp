@@ -37,7 +37,7 @@ bool isChatter(const Event& event)
     static constexpr std::array<std::string_view, 9> noisyKinds{kind::gossipSend, kind::gossipReceive, kind::scrapeOk,
         kind::scrapeFailed, kind::log, kind::labPace, kind::alertPost, kind::notificationSend,
         kind::notificationRequest};
-    return std::ranges::find(noisyKinds, event.kind) != noisyKinds.end();
+    return std::ranges::contains(noisyKinds, event.kind);
 }
 
 QString eventFields(const Event& event)

@@ -364,8 +364,8 @@ void LabController::runUntil(lab::RunUntil until)
 
 void LabController::describeArrivalInPauseText(const std::vector<Event>& events)
 {
-    const auto describedEvent = std::find_if(
-        events.begin(), events.end(), [](const Event& event) { return !lab::formatNotableEvent(event).empty(); });
+    const auto describedEvent =
+        std::ranges::find_if(events, [](const Event& event) { return !lab::formatNotableEvent(event).empty(); });
     if (describedEvent == events.end())
         return;
     m_isAwaitingArrival = false;

@@ -249,7 +249,7 @@ void PresentationQueue::releaseUnblocked(Clock::time_point now)
 void PresentationQueue::pruneLandedMessages()
 {
     const auto isEvent = [](const Item& item) { return item.batch != nullptr; };
-    const auto first = std::find_if(m_queue.begin(), m_queue.end(), isEvent);
+    const auto first = std::ranges::find_if(m_queue, isEvent);
     const auto isReleased = [&](EventId id) { return first == m_queue.end() || id < first->event().id; };
     std::erase_if(
         m_sentMessages, [&](const auto& sent) { return isReleased(sent.first) && !m_animator.isUnderWay(sent.first); });
@@ -283,7 +283,7 @@ PresentationQueue::Updates PresentationQueue::take(Clock::time_point now)
 lab::EventBatch PresentationQueue::takeEvents()
 {
     const auto isEvent = [](const Item& item) { return item.batch != nullptr; };
-    const auto first = std::find_if(m_ready.begin(), m_ready.end(), isEvent);
+    const auto first = std::ranges::find_if(m_ready, isEvent);
     if (first == m_ready.end())
         return nullptr;
     const auto isInFirstBatch = [&](const Item& item) { return item.batch == first->batch; };
@@ -300,8 +300,7 @@ lab::EventBatch PresentationQueue::takeEvents()
 
 lab::SnapshotPtr PresentationQueue::snapshotBefore(Sequence sequence) const
 {
-    const auto later =
-        std::find_if(m_snapshots.begin(), m_snapshots.end(), [sequence](const auto& s) { return s.first >= sequence; });
+    const auto later = std::ranges::find_if(m_snapshots, [sequence](const auto& s) { return s.first >= sequence; });
     return later == m_snapshots.begin() ? later->second : std::prev(later)->second;
 }
 
@@ -312,8 +311,8 @@ lab::SnapshotPtr PresentationQueue::snapshotBefore(Sequence sequence) const
 /// paused lab sends no further snapshot.
 lab::SnapshotPtr PresentationQueue::guideSnapshotBefore(Sequence sequence) const
 {
-    const auto firstWithStep = std::find_if(
-        m_snapshots.begin(), m_snapshots.end(), [this](const auto& s) { return s.first >= m_stepSequence; });
+    const auto firstWithStep =
+        std::ranges::find_if(m_snapshots, [this](const auto& s) { return s.first >= m_stepSequence; });
     return firstWithStep == m_snapshots.end() || firstWithStep->first < sequence ? snapshotBefore(sequence)
                                                                                  : firstWithStep->second;
 }

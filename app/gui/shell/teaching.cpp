@@ -203,7 +203,7 @@ QList<LabInfo> Teaching::exercises() const
     if (m_labs.isLabOpen() && !m_pages.lab()->cluster()->isCluster())
         folders.prepend(QString::fromStdString(m_controller.options().labFolder));
     for (const auto& folder : std::as_const(folders))
-        if (const auto lab = labInFolder(m_labs.list(), folder); std::ranges::count(labs, lab.id, &LabInfo::id) == 0)
+        if (const auto lab = labInFolder(m_labs.list(), folder); !std::ranges::contains(labs, lab.id, &LabInfo::id))
             labs << lab;
     return labs;
 }

@@ -26,8 +26,8 @@ QRect fitToScreens(const QRect& requested, const QList<QRect>& screenAreas, int 
 {
     if (screenAreas.isEmpty())
         return requested;
-    const auto area = *std::max_element(screenAreas.begin(), screenAreas.end(),
-        [&](const QRect& a, const QRect& b) { return areaOf(a & requested) < areaOf(b & requested); });
+    const auto area = *std::ranges::max_element(
+        screenAreas, [&](const QRect& a, const QRect& b) { return areaOf(a & requested) < areaOf(b & requested); });
     const QRect available = area.adjusted(0, titleBarHeight, 0, 0);
     QRect geometry(requested.topLeft(), requested.size().boundedTo(available.size()));
     geometry.moveLeft(std::clamp(geometry.left(), available.left(), available.right() + 1 - geometry.width()));

@@ -32,8 +32,8 @@ constexpr std::array<CodePointRange, 13> invisibleRanges{{
 
 bool isControlOrInvisible(char32_t rune)
 {
-    return std::any_of(invisibleRanges.begin(), invisibleRanges.end(),
-        [&](const CodePointRange& range) { return rune >= range.first && rune <= range.last; });
+    return std::ranges::any_of(
+        invisibleRanges, [&](const CodePointRange& range) { return rune >= range.first && rune <= range.last; });
 }
 
 /// Returns true for the zero-width joiner and non-joiner. Persian, Indic scripts and emoji need them, but after an

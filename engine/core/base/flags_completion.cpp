@@ -27,7 +27,7 @@ std::string Flags::completions() const
 {
     const auto& currentWord = m_typed.back();
     const auto flagWithValue = [this](std::string_view word) {
-        return std::find_if(m_flags.begin(), m_flags.end(),
+        return std::ranges::find_if(m_flags,
             [&](const Flag& flag) { return !flag.isBoolean && word.starts_with("--") && word.substr(2) == flag.name; });
     };
     const auto candidatesFor = [this](const std::string& name) {

@@ -46,7 +46,7 @@ std::string escapeRoff(std::string_view text)
 std::string Flags::manualPage() const
 {
     auto pageName = m_program; // "halab run" is described in halab-run(1)
-    std::replace(pageName.begin(), pageName.end(), ' ', '-');
+    std::ranges::replace(pageName, ' ', '-');
     auto summary = m_about.substr(0, m_about.find(". "));
     if (summary.ends_with('.'))
         summary.pop_back();

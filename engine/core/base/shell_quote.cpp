@@ -8,7 +8,7 @@ std::string quotedForShell(std::string_view text)
 {
     const auto isPlain = [](char c) {
         return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9') ||
-            std::string_view("-_=.,/:@%+").find(c) != std::string_view::npos;
+            std::string_view("-_=.,/:@%+").contains(c);
     };
     if (std::ranges::all_of(text, isPlain))
         return std::string(text);

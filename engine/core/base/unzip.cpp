@@ -80,7 +80,7 @@ Result<std::string> normalizeEntryPath(std::string name)
     auto parts = splitAt(name, '/');
     std::erase_if(parts, [](const std::string& part) { return part.empty() || part == "."; });
     const bool isOutside =
-        name.starts_with('/') || (name.size() > 1 && name[1] == ':') || std::ranges::find(parts, "..") != parts.end();
+        name.starts_with('/') || (name.size() > 1 && name[1] == ':') || std::ranges::contains(parts, "..");
     if (isOutside || std::ranges::any_of(name, [](char c) { return static_cast<unsigned char>(c) < ' '; }))
         return fail(ErrorKind::InvalidInput,
             I18n::tr("A name in this zip leads out of its folder, or has control characters."));

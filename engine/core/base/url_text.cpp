@@ -14,8 +14,7 @@ namespace {
 bool isValidEncodedChar(char c)
 {
     static constexpr std::string_view allowed = "!$&'()*+,;=:@[]%-_.~/";
-    return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9') ||
-        allowed.find(c) != std::string_view::npos;
+    return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9') || allowed.contains(c);
 }
 
 /// Formats a path or fragment like Go's URL.String: it is re-encoded only if it contains an invalid character.

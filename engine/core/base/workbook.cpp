@@ -163,8 +163,8 @@ std::vector<std::string> validSheetNames(const std::vector<Worksheet>& sheets)
     for (const auto& sheet : sheets) {
         auto name = firstCharacters(sheet.name, charactersMax);
         std::ranges::replace_if(
-            name, [](char c) { return std::string_view("[]:*?/\\'").find(c) != std::string_view::npos; }, ' ');
-        if (name.find_first_not_of(' ') == std::string::npos || std::ranges::find(names, name) != names.end())
+            name, [](char c) { return std::string_view("[]:*?/\\'").contains(c); }, ' ');
+        if (name.find_first_not_of(' ') == std::string::npos || std::ranges::contains(names, name))
             name += std::to_string(names.size() + 1);
         names.push_back(name);
     }

@@ -210,8 +210,7 @@ private:
             m_parser.problem != nullptr ? m_parser.problem : "unknown problem parsing YAML content";
         if (m_parser.error == YAML_READER_ERROR) {
             const auto before = m_text.substr(0, m_parser.problem_offset);
-            return failAt(
-                1 + static_cast<int>(std::count(before.begin(), before.end(), '\n')), 0, goMessage(0, problem));
+            return failAt(1 + static_cast<int>(std::ranges::count(before, '\n')), 0, goMessage(0, problem));
         }
         // The Go ports count lines from 0, except in scanner errors. yaml.v3 prefers the context mark, yaml.v2 the
         // problem mark.

@@ -47,7 +47,7 @@ private:
         m_text += ' ';
         if (node.kind != Node::Kind::Scalar)
             m_text += formatFlowYaml(node);
-        else if (node.quoted || node.scalar.find('\n') != std::string::npos)
+        else if (node.quoted || node.scalar.contains('\n'))
             m_text += blockScalar(node.scalar, indent, column());
         else
             m_text += node.scalar;
@@ -117,7 +117,7 @@ std::string canonicalYaml(const Node& node, const std::vector<std::string_view>&
     }
     std::map<std::string_view, const Node*> members; // the last duplicate key wins
     for (const auto& [key, value] : node.members)
-        if (std::ranges::find(excludedKeys, key.text()) == excludedKeys.end())
+        if (!std::ranges::contains(excludedKeys, key.text()))
             members[key.text()] = &value;
     for (const auto& [key, value] : members)
         out += goQuote(key) + ":" + canonicalYaml(*value) + ",";

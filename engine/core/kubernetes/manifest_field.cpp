@@ -71,9 +71,9 @@ void ManifestField::checkKeys(
     for (const auto& [key, value] : m_node->members) {
         const auto name = '"' + (*this)[key.scalar].m_path + '"';
         const bool isEmpty = value.isNull() || (value.scalar.empty() && value.members.empty() && value.items.empty());
-        if (!m_isForLab && (isEmpty || key.part != 0 || std::ranges::count(deploymentKeys, key.scalar) > 0))
+        if (!m_isForLab && (isEmpty || key.part != 0 || std::ranges::contains(deploymentKeys, key.scalar)))
             continue;
-        if (std::ranges::count(keys, key.scalar) == 0)
+        if (!std::ranges::contains(keys, key.scalar))
             m_errors->push_back({.line = key.line,
                 .column = key.column,
                 .message = "unknown field " + name,
@@ -145,7 +145,7 @@ int ManifestField::number(int defaultValue, int min, int max) const
 std::string ManifestField::choice(const std::vector<std::string>& choices) const
 {
     auto out = text();
-    if (std::ranges::count(choices, out) > 0)
+    if (std::ranges::contains(choices, out))
         return out;
     if (isSet())
         reportError("Unsupported value: \"" + out + "\": this model supports \"" + joined(choices, "\", \"") + '"');

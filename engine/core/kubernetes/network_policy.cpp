@@ -62,8 +62,8 @@ std::string readProtocol(const ManifestField& port) { return port["protocol"].ch
 bool NetworkPolicy::Port::covers(const Pod& destination, int number) const
 {
     return name.empty() ? number >= first && number <= last
-                        : std::ranges::count(destination.ports,
-                              ContainerPortSpec{.protocol = protocol, .name = name, .number = number}) > 0;
+                        : std::ranges::contains(destination.ports,
+                              ContainerPortSpec{.protocol = protocol, .name = name, .number = number});
 }
 
 NetworkPolicy readNetworkPolicy(const ManifestField& spec, const std::string& nameSpace)
@@ -77,9 +77,9 @@ NetworkPolicy readNetworkPolicy(const ManifestField& spec, const std::string& na
     std::vector<std::string> types;
     for (const ManifestField& type : spec["policyTypes"].items())
         types.push_back(spec.isForLab() ? type.choice({"Ingress"}) : type.choice({"Ingress", "Egress"}));
-    if (!types.empty() && std::ranges::count(types, "Ingress") == 0)
+    if (!types.empty() && !std::ranges::contains(types, "Ingress"))
         policy.ingress.reset();
-    if (types.empty() ? policy.egress->empty() : std::ranges::count(types, "Egress") == 0)
+    if (types.empty() ? policy.egress->empty() : !std::ranges::contains(types, "Egress"))
         policy.egress.reset();
     return policy;
 }

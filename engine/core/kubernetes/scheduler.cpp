@@ -124,7 +124,7 @@ std::vector<KubernetesSelector> readNodeTerms(const ManifestField& spec)
         terms.push_back(readSelector(term));
     const auto common = KubernetesSelector::fromLabels(spec["nodeSelector"].textMap());
     for (KubernetesSelector& term : terms)
-        term.requirements.insert(term.requirements.end(), common.requirements.begin(), common.requirements.end());
+        term.requirements.append_range(common.requirements);
     if (terms.empty() && !common.requirements.empty())
         terms.push_back(common);
     return terms;

@@ -24,7 +24,7 @@ bool KubernetesSelector::matches(const Labels& labels) const
     return isSet && std::ranges::all_of(requirements, [&](const Requirement& requirement) {
         const auto label = labels.find(requirement.key);
         const bool isMatch = label != labels.end() &&
-            (requirement.values.empty() || std::ranges::count(requirement.values, label->second) > 0);
+            (requirement.values.empty() || std::ranges::contains(requirement.values, label->second));
         return isMatch != requirement.isNegated;
     });
 }

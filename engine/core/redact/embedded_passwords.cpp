@@ -54,7 +54,7 @@ bool isArgumentOf(std::string_view text, std::size_t offset, std::string_view pr
     replaceAll(before, "\\\n", " ");
     before.erase(0, before.find_last_of(";|\n") + 1);
     return std::ranges::any_of(splitAt(before, ' '), [&](const std::string& word) {
-        return word.find("://") == std::string::npos &&
+        return !word.contains("://") &&
             std::ranges::any_of(splitWords(word), [&](std::string_view part) { return isListed(programs, part); });
     });
 }
@@ -95,12 +95,12 @@ TextRange findConnectionPassword(std::string_view text, TextRange user)
     if (at == std::string_view::npos || at < 2 || isListed(" mailto sip sips xmpp ", user.slice(text)))
         return {};
     const auto password = connection.substr(1, at - 1), address = connection.substr(at + 1);
-    if (address.starts_with("sha256:") || password.find("://") != std::string_view::npos ||
+    if (address.starts_with("sha256:") || password.contains("://") ||
         password.find_first_of(",[{") != std::string_view::npos)
         return {};
     const bool isPassword = connection.starts_with(':')
         ? database.matches(address) || (host.matches(address) && isDistinctive(password))
-        : database.matches(address) && isDistinctive(password) && password.find('/') == std::string_view::npos;
+        : database.matches(address) && isDistinctive(password) && !password.contains('/');
     return isPassword ? TextRange{user.end + 1, user.end + at} : TextRange{};
 }
 

@@ -42,8 +42,7 @@ ConfigField::Secrecy ConfigField::secrecyOfChild(const std::string& key) const
     if (key == "secrets")
         return Secrecy::Suspected; // Compose and the operator list only their names
     // The listed keys take maps. A scalar there is a mistake, and likely the credential itself.
-    return certainIf(isSecretName(key) ||
-        (key == "key" && m_key.ends_with("_config") && m_key.find("tls") != std::string::npos) ||
+    return certainIf(isSecretName(key) || (key == "key" && m_key.ends_with("_config") && m_key.contains("tls")) ||
         isListed(" basic_auth oauth2 sigv4 http_config ", key) || (key.ends_with("_configs") && m_key == "receivers"));
 }
 
@@ -90,7 +89,7 @@ bool ConfigField::isSecret(std::string_view value, RedactionScope scope) const
         return true;
     if (scope == RedactionScope::Suspected)
         return m_secrecy != Secrecy::None;
-    return m_secrecy == Secrecy::IfDistinctive && isDistinctive(value) && value.find("{{") == std::string_view::npos;
+    return m_secrecy == Secrecy::IfDistinctive && isDistinctive(value) && !value.contains("{{");
 }
 
 } // namespace halab::redact

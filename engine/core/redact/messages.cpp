@@ -54,9 +54,8 @@ std::string redactMessage(std::string_view message, const SecretSet& secrets)
 
     // Go's URL parser quotes the whole URL, and then the part that it rejects. Any part of an invalid URL may be
     // secret.
-    const bool quotesSecretUrl = replaceQuoted(text, "parse \"", [&](const std::string& url) {
-        return url.find("://") != std::string::npos || url.find('@') != std::string::npos || secrets.anyStartsWith(url);
-    });
+    const bool quotesSecretUrl = replaceQuoted(text, "parse \"",
+        [&](const std::string& url) { return url.contains("://") || url.contains('@') || secrets.anyStartsWith(url); });
     for (const auto* opening : {"invalid port \"", "invalid URL escape \""})
         replaceQuoted(text, opening, [&](const std::string&) { return quotesSecretUrl; });
     // Go's YAML parser quotes the start of a value of the wrong type.

@@ -31,10 +31,7 @@ std::vector<std::string_view> splitWords(std::string_view text)
     return words;
 }
 
-bool isListed(std::string_view list, std::string_view word)
-{
-    return list.find(" " + std::string(word) + " ") != std::string_view::npos;
-}
+bool isListed(std::string_view list, std::string_view word) { return list.contains(" " + std::string(word) + " "); }
 
 bool isSecretName(std::string_view name)
 {
@@ -46,7 +43,7 @@ bool isSecretName(std::string_view name)
     auto normalized = lowerAscii(std::string(name));
     std::ranges::replace_if(
         normalized, [](char c) { return c == '-' || c == '.'; }, '_');
-    return normalized.find('/') == std::string::npos && // lab.yaml uses file paths as keys
+    return !normalized.contains('/') && // lab.yaml uses file paths as keys
         std::ranges::any_of(suffixes, [&](auto suffix) { return normalized.ends_with(suffix); });
 }
 
@@ -55,8 +52,8 @@ bool suggestsSecret(std::string_view name)
     static constexpr auto parts =
         std::to_array<std::string_view>({"secret", "token", "password", "auth", "key", "cookie", "signature"});
     const auto lower = lowerAscii(std::string(name));
-    return std::ranges::any_of(parts, [&](auto part) { return lower.find(part) != std::string::npos; }) ||
-        isSecretName("_" + lower) || isListed(" community code sig ", lower);
+    return std::ranges::any_of(parts, [&](auto part) { return lower.contains(part); }) || isSecretName("_" + lower) ||
+        isListed(" community code sig ", lower);
 }
 
 bool hasTokenPrefix(std::string_view text)
@@ -102,7 +99,7 @@ bool isProse(std::string_view comment)
 {
     constexpr std::size_t maxWordLength = 20, maxLengthWithDigits = 5; // "v2", "15s"
     const auto lower = lowerAscii(std::string(comment));
-    return lower.find('@') == std::string::npos && std::ranges::none_of(splitWords(lower), [](std::string_view word) {
+    return !lower.contains('@') && std::ranges::none_of(splitWords(lower), [](std::string_view word) {
         return word.size() > (hasDigit(word) ? maxLengthWithDigits : maxWordLength) || suggestsSecret(word) ||
             isListed(" pw pin login user http https ", word);
     });

@@ -25,7 +25,7 @@ FileFormat detectFormat(const std::string& name, const std::string& content, Red
     static const Regex sample = *Regex::compile(R"((?m)^[a-z_][\w:]*(\{.*\})? [-+\d.eNaInf]+( \d+)?\r?$)");
     static const Regex assignment = *Regex::compile(R"(^[A-Z_]+=["'])"); // as in /etc/default
     const auto text = trimSpace(content);
-    const auto has = [&](std::string_view part) { return text.find(part) != std::string::npos; };
+    const auto has = [&](std::string_view part) { return text.contains(part); };
     const bool isNamedYaml = name.ends_with(".yml") || name.ends_with(".yaml") || name.ends_with(".json");
     const bool isTemplate = !isNamedYaml && has("{{") && (has("define") || name.ends_with(".tmpl")) && !has("groups:");
     if (text.empty() || text == "stand-in" || isTemplate || name.ends_with(".md") || text.starts_with("-----BEGIN "))

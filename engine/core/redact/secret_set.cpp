@@ -58,9 +58,7 @@ void replaceWholeElements(std::string& text, const std::string& value, const std
 {
     replaceAll(text, json::quote(value), '"' + replacement + '"');
     const bool isJson = text.starts_with('{') || text.starts_with('[');
-    const auto isAmong = [](char c, std::string_view delimiters) {
-        return delimiters.find(c) != std::string_view::npos;
-    };
+    const auto isAmong = [](char c, std::string_view delimiters) { return delimiters.contains(c); };
     for (auto at = text.find(value, 1); !isJson && at != std::string::npos; at = text.find(value, at + 1)) {
         const auto end = at + value.size();
         if (isAmong(text[at - 1], "/=:") && (end == text.size() || isAmong(text[end], "/?&@#")))
@@ -93,19 +91,18 @@ std::vector<std::string> encodingsOf(std::string_view value)
 void SecretSet::add(std::string_view value, const std::string& replacement, const std::string& source, Copies copies)
 {
     value = trimmed(value, asciiSpace);
-    if (replacement.find(value) != std::string::npos || isReference(value) || !m_values.emplace(value).second)
+    if (replacement.contains(value) || isReference(value) || !m_values.emplace(value).second)
         return;
     const Pattern pattern{.replacement = replacement,
         .source = source,
         .isDistinctive = copies == Copies::AreSecret && isDistinctive(value)};
-    if (value.find('\n') == std::string_view::npos && value.size() >= minPatternLength && !isReservedName(value))
+    if (!value.contains('\n') && value.size() >= minPatternLength && !isReservedName(value))
         for (auto& encoding : encodingsOf(value))
             addPattern(std::move(encoding), pattern);
     // YAML may fold or indent a long value, so its parts are searched for, too.
     for (std::size_t begin = 0, end = 0; begin < value.size(); begin = end + 1) {
         end = std::min(value.find_first_of(asciiSpace, begin), value.size());
-        if (const auto part = value.substr(begin, end - begin);
-            isDistinctive(part) && value.find("{{") == std::string_view::npos)
+        if (const auto part = value.substr(begin, end - begin); isDistinctive(part) && !value.contains("{{"))
             add(part, replacement, source);
     }
 }

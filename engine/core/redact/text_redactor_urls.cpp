@@ -29,7 +29,7 @@ bool isKeySegment(std::string segment)
 /// URL.
 bool isKnownWebhook(const std::string& host, const std::string& path)
 {
-    if (host.starts_with("hooks.") || host.find(".webhook.") != std::string::npos ||
+    if (host.starts_with("hooks.") || host.contains(".webhook.") ||
         isListed(" hc-ping.com hchk.io cronitor.link nosnch.in ntfy.sh api.telegram.org ", host))
         return true;
     bool isBelowHooks = false, isBelowEndpoint = false;
@@ -59,12 +59,12 @@ bool isSecretPath(const std::string& host, const std::string& path, bool isWebho
         return true;
     return includesSuspected &&
         (looksGenerated(path, isWebhook ? minMixedLength : minTokenLengthInUrl) ||
-            (isWebhook && path != lowerAscii(path)) || path.find('@') != std::string::npos);
+            (isWebhook && path != lowerAscii(path)) || path.contains('@'));
 }
 
 bool isSecretParameter(const std::string& name, const std::string& value, bool includesSuspected)
 {
-    const bool hasAt = value.find('@') != std::string::npos;
+    const bool hasAt = value.contains('@');
     if (isSecretName("_" + name) || isListed(" auth key sig ", lowerAscii(name)) || hasTokenPrefix(value) ||
         (hasAt && value.find(':') < value.find('@')))
         return true;
@@ -84,7 +84,7 @@ SecretSet::Copies TextRedactor::copiesOfUrlPart(std::string_view ending) const
     constexpr std::size_t minNameLength = 4;
     const std::string letters = lowerAlphanumerics(ending);
     const bool isName = letters.size() >= minNameLength &&
-        std::ranges::any_of(m_names, [&](const std::string& name) { return name.find(letters) != std::string::npos; });
+        std::ranges::any_of(m_names, [&](const std::string& name) { return name.contains(letters); });
     return isName ? SecretSet::Copies::MayBeNames : SecretSet::Copies::AreSecret;
 }
 
@@ -167,7 +167,7 @@ std::string TextRedactor::redactUrl(std::string_view url, bool isWebhook, Strict
     const auto authority = url.substr(0, url.find_first_of("/?#"));
     const auto colon = authority.rfind(':');
     const bool hasInvalidPort = colon != npos && authority.find_first_not_of("0123456789]", colon + 1) != npos;
-    if (const auto at = (hasInvalidPort && authority.find('@') == npos ? url : authority).rfind('@'); at != npos) {
+    if (const auto at = (hasInvalidPort && !authority.contains('@') ? url : authority).rfind('@'); at != npos) {
         out += redactUserInfo(url.substr(0, at)) + "@";
         url.remove_prefix(at + 1);
     }

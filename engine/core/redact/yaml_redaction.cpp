@@ -71,7 +71,7 @@ std::pair<std::size_t, std::size_t> findScalarContent(
     if (text[begin] == '|' || text[begin] == '>')
         end = begin = std::min(text.find('\n', begin), text.size());
     for (const char c : node.text)
-        if (asciiSpace.find(c) == std::string::npos)
+        if (!asciiSpace.contains(c))
             end = std::min(text.find_first_not_of(asciiSpace, end), text.size() - 1) + 1;
     return {begin, end};
 }
@@ -273,7 +273,7 @@ private:
     std::string redactComment(std::string_view comment)
     {
         const RedactionPolicy& policy = m_redactor.policy();
-        if (policy.publishedText.find(comment) != std::string::npos ||
+        if (policy.publishedText.contains(comment) ||
             (policy.comments == CommentHandling::KeepProse && !m_hasSecrets && isProse(comment)))
             return std::string(comment);
         // People note the previous password next to the current one.
@@ -287,11 +287,11 @@ private:
     {
         std::string out;
         const auto copy = [&](std::string_view part) {
-            m_lineHasSecret = m_lineHasSecret && part.find('\n') == std::string::npos;
+            m_lineHasSecret = m_lineHasSecret && !part.contains('\n');
             out.append(part);
         };
         for (auto begin = text.find('#'); begin != std::string::npos; begin = text.find('#')) {
-            const bool isComment = begin == 0 || asciiSpace.find(text[begin - 1]) != std::string::npos;
+            const bool isComment = begin == 0 || asciiSpace.contains(text[begin - 1]);
             const auto comment = text.substr(begin, isComment ? text.find_first_of("\r\n", begin) - begin : 1);
             copy(text.substr(0, begin));
             const auto redacted = redactComment(comment);

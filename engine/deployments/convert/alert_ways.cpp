@@ -67,7 +67,7 @@ AlertWays::AlertWays(const lab::ClusterDesign& design, const std::vector<lab::No
         if (node.kind != lab::NodeKind::Alertmanager || &first != &node)
             continue;
         for (auto& rule : deploy::readInhibitRules(lab::loadMainConfig(node).value_or(yaml::Node())))
-            if (std::ranges::count(m_inhibitRules, lab::nameOfInhibition(rule), lab::nameOfInhibition) == 0)
+            if (!std::ranges::contains(m_inhibitRules, lab::nameOfInhibition(rule), lab::nameOfInhibition))
                 m_inhibitRules.push_back(std::move(rule));
     }
 }
@@ -204,7 +204,7 @@ void AlertWays::addInhibited(const lab::DesignPart& part, const AlertSelection& 
     std::vector<model::Labels> sources;
     forEachSelectedAlert(
         *m_routing, alerts, [&](const exports::RoutedRule& /*rule*/, const exports::RoutedAlert& alert) {
-            sources.insert(sources.end(), alert.delivery.alerts.begin(), alert.delivery.alerts.end());
+            sources.append_range(alert.delivery.alerts);
         });
     const auto isInhibited = deploy::makeInhibitionTest(inhibitRulesOf(part), sources);
     const AlertSelection muted = selectAlerts(*m_routing, [&](const auto& /*rule*/, const exports::RoutedAlert& alert) {

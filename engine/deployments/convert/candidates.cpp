@@ -35,7 +35,7 @@ bool namesRemoteAlertmanager(const lint::DeploymentView& view, const DeploymentC
         const auto isRemote = [&](const deploy::SourceValue* address) {
             const auto resolved = view.resolveAddress(*server, *address, deploy::ServerKind::Alertmanager);
             const std::string host = lint::parseHostAndPort(address->value).host;
-            return resolved.isOutsideSiteOf(*server) && host.find('.') != std::string::npos && !lint::isLoopback(host);
+            return resolved.isOutsideSiteOf(*server) && host.contains('.') && !lint::isLoopback(host);
         };
         std::vector<const deploy::SourceValue*> targets;
         if (server->prometheus)
@@ -117,7 +117,7 @@ std::vector<DeploymentCandidate> joinConnectedParts(
     std::vector<DeploymentCandidate> out(parts.size());
     for (std::size_t i = 0; i < parts.size(); ++i) {
         auto& servers = out[sets.rootOf(i)];
-        servers.insert(servers.end(), parts[i].servers.begin(), parts[i].servers.end());
+        servers.append_range(parts[i].servers);
     }
     std::erase(out, DeploymentCandidate());
     return out;
@@ -187,7 +187,7 @@ std::vector<DeploymentCandidate> findDeploymentCandidates(
         if (!hasServerOfKind(servers, deploy::ServerKind::Alertmanager))
             if (const auto* partner = findPartnerAlertmanagers(input, view, groups, *servers.front())) {
                 partners.insert(partner);
-                servers.insert(servers.end(), partner->begin(), partner->end());
+                servers.append_range(*partner);
             }
         auto unused = takeUnusedAlertmanagers(view, servers);
         out.push_back(std::move(servers));
@@ -210,7 +210,7 @@ bool hasRejectedFile(const lint::DeploymentView& view, const DeploymentCandidate
 
 bool hasServerOfKind(const DeploymentCandidate& servers, deploy::ServerKind kind)
 {
-    return std::ranges::find(servers, kind, &deploy::DeployedServer::kind) != servers.end();
+    return std::ranges::contains(servers, kind, &deploy::DeployedServer::kind);
 }
 
 } // namespace halab::convert

@@ -51,7 +51,7 @@ public:
                 edits.push_back(*found);
         for (const lab::NodeSpec& node : m_opened.nodes)
             if (isServerNode(node) && serverOf(node) &&
-                std::ranges::count(design.nodes, node.name, &lab::NodeSpec::name) == 0)
+                !std::ranges::contains(design.nodes, node.name, &lab::NodeSpec::name))
                 omit(I18n::tr("%1 was removed. A patch does not remove servers."), {node.name});
         patchFlags(edits);
         patchFiles(edits);

@@ -38,7 +38,7 @@ yaml::Node mergeAlertmanagerConfig(yaml::Node designed, yaml::Node exported)
     for (yaml::Node& receiver : yaml::takeMember(exported, "receivers").items) {
         auto& own = yaml::ensureMember(designed, "receivers").items;
         const auto nameOf = [](const yaml::Node& node) { return yaml::memberText(&node, "name"); };
-        if (std::ranges::count(own, nameOf(receiver), nameOf) == 0)
+        if (!std::ranges::contains(own, nameOf(receiver), nameOf))
             own.push_back(std::move(receiver));
     }
     return designed;

@@ -113,7 +113,7 @@ std::vector<RoutingLoss> findRoutingLosses(const AlertRouting& before, const Ale
                 compare(i, k, receiversOfRule(after, *rule, std::nullopt));
             else
                 for (const std::size_t successor : successors[*targets])
-                    if (rule->isComplete || std::ranges::count(rule->alerts, successor, &RoutedAlert::targets) > 0)
+                    if (rule->isComplete || std::ranges::contains(rule->alerts, successor, &RoutedAlert::targets))
                         compare(i, k, receiversOfRule(after, *rule, successor));
         }
     }

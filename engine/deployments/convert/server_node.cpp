@@ -198,7 +198,7 @@ Status chooseRelease(const deploy::DeployedServer& server, const deploy::ServerF
             notes.emplace_back(formatText(I18n::tr("%1 runs as %2 here, because %3 refuses its files: %4"),
                 {server.name, emulatedReleaseName(candidate), emulatedReleaseName(node),
                     firstFailure.error().toString()}));
-        notes.insert(notes.end(), candidateNotes.begin(), candidateNotes.end());
+        notes.append_range(candidateNotes);
         node = std::move(candidate);
         return {};
     }
@@ -340,7 +340,7 @@ bool isLabManagedFlag(std::string_view name)
     constexpr auto managedFlags =
         std::to_array<std::string_view>({"config.file", "web.listen-address", "web.config.file",
             "cluster.listen-address", "cluster.advertise-address", "cluster.tls-config", "web.systemd-socket"});
-    return std::ranges::find(managedFlags, name) != managedFlags.end();
+    return std::ranges::contains(managedFlags, name);
 }
 
 std::string joinFirstNames(std::vector<std::string> names, std::size_t namesMax)

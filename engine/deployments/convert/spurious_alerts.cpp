@@ -41,7 +41,7 @@ template <class Visitor> void forEachAbsenceSelector(const deploy::Deployment& d
             const auto parsed = seen.insert(alert.name.value + text).second ? promql::parseOfAnyRelease(text) : nullptr;
             if (!parsed)
                 continue;
-            const auto has = [&](std::string_view word) { return text.find(word) != std::string::npos; };
+            const auto has = [&](std::string_view word) { return text.contains(word); };
             const bool mayMissAny = has("absent_over_time") || has("unless") || has("vector(");
             for (const auto* selector :
                 mayMissAny ? promql::allSelectors(*parsed) : lint::findAbsenceSelectors(*parsed))
@@ -150,13 +150,13 @@ void addExpectedSeries(const deploy::Deployment& deployment, std::vector<lab::No
 {
     std::set<std::string> series, alerts;
     forEachAbsenceSelector(deployment, [&](const deploy::AlertRule& alert, const promql::VectorSelector& selector) {
-        const bool usesAbsent = alert.expression.value.find("absent") != std::string::npos;
+        const bool usesAbsent = alert.expression.value.contains("absent");
         if (usesAbsent && isTargetMetric(selector.name) && series.size() < mockSeriesMax) {
             series.insert(formatMatchingSeries(selector));
             alerts.insert(alert.name.value);
         }
     });
-    if (series.empty() || std::ranges::find(nodes, lab::NodeKind::Target, &lab::NodeSpec::kind) == nodes.end())
+    if (series.empty() || !std::ranges::contains(nodes, lab::NodeKind::Target, &lab::NodeSpec::kind))
         return;
     for (lab::NodeSpec& node : nodes)
         if (node.kind == lab::NodeKind::Target)

@@ -52,7 +52,7 @@ bool isRelevantFolder(std::string_view name) { return !name.starts_with('.') && 
 bool isBinary(std::string_view bytes)
 {
     const bool isUtf16 = bytes.starts_with("\xff\xfe") || bytes.starts_with("\xfe\xff");
-    return !isUtf16 && bytes.substr(0, 8192).find('\0') != std::string_view::npos;
+    return !isUtf16 && bytes.substr(0, 8192).contains('\0');
 }
 
 bool isWithin(const std::string& root, const std::string& path)
@@ -73,11 +73,11 @@ std::set<std::string> findHiddenReferences(const std::map<std::string, std::stri
             continue;
         for (auto at = text.find('.', 1); at != std::string::npos && out.size() < patternsMax;
              at = text.find('.', at + 1)) {
-            if (std::string_view(" /'\"[,=").find(text[at - 1]) == std::string_view::npos)
+            if (!std::string_view(" /'\"[,=").contains(text[at - 1]))
                 continue;
             std::string_view word = std::string_view(text).substr(at, 255);
             word = word.substr(0, word.find_first_of(" \n'\"]},:"));
-            if (hiddenFile.matches(word) && word.find("..") == std::string_view::npos)
+            if (hiddenFile.matches(word) && !word.contains(".."))
                 out.emplace(word);
         }
     }
@@ -184,7 +184,7 @@ private:
         }
         const auto real = m_disk.follow(path);
         const auto realPath = real ? real->path : path;
-        if (!isWithin(m_resolvedRoot, realPath) || std::ranges::find(ancestors, realPath) != ancestors.end()) {
+        if (!isWithin(m_resolvedRoot, realPath) || std::ranges::contains(ancestors, realPath)) {
             m_files.unread.insert(path);
             return {};
         }

@@ -66,7 +66,7 @@ bool Deployment::mayResolveExternally(std::string_view site, std::string_view na
         const auto lastNonDigit = label.find_last_not_of("0123456789");
         const bool isNumbered =
             lastNonDigit != std::string_view::npos && lastNonDigit + 1 < label.size() && label[lastNonDigit] == '-';
-        return label.find('.') == std::string_view::npos && (isNumbered || !domain.coversOnlyPodNames);
+        return !label.contains('.') && (isNumbered || !domain.coversOnlyPodNames);
     };
     return std::ranges::contains(sitesWithExternalNames, site) && std::ranges::none_of(knownDomains, isCoveredBy);
 }

@@ -6,7 +6,7 @@
 
 namespace halab::deploy {
 
-inline bool isDistrolessImage(std::string_view image) { return image.find("-distroless") != std::string_view::npos; }
+inline bool isDistrolessImage(std::string_view image) { return image.contains("-distroless"); }
 
 /// Returns the numeric ID of the image's user, which is also that of its group.
 inline int imageUserId(std::string_view image) { return isDistrolessImage(image) ? 65532 : 65534; }

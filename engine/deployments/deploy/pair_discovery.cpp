@@ -47,7 +47,7 @@ std::string readCandidate(const Disk& disk, const std::string& path)
 /// Returns the address that a Compose file gives its machine, or an empty string.
 std::string readOtherMachine(const std::string& file, const std::string& text)
 {
-    if (text.find(compose::otherMachineKey) == std::string::npos)
+    if (!text.contains(compose::otherMachineKey))
         return {};
     const SourceDocument document = makeDocument(text, {.file = file, .line = 1, .column = 1});
     return scalarOf(memberOf(document.root.get(), compose::otherMachineKey), file).value;
@@ -94,7 +94,7 @@ bool holdsSecondMachine(const Disk& disk, const std::string& folder)
     for (const std::string& path : listMatchingEntries(disk, folder, machine))
         for (const char* units : {"etc/default", "etc/systemd/system"})
             for (const std::string& file : listMatchingEntries(disk, resolvePath(path, units), anyFile))
-                if (readCandidate(disk, file).find(systemd::configurationFolderComment) != std::string::npos)
+                if (readCandidate(disk, file).contains(systemd::configurationFolderComment))
                     return true;
     return false;
 }

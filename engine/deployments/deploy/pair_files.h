@@ -24,10 +24,7 @@ inline constexpr std::string_view pairScriptHeader = "#!/bin/sh\n# Written by ha
 inline constexpr std::array<std::string_view, 3> pairFileNames{
     pairRecordFileName, pairStepsFileName, pairScriptFileName};
 
-inline bool hasPairFileName(std::string_view path)
-{
-    return std::ranges::find(pairFileNames, fileNameOf(path)) != pairFileNames.end();
-}
+inline bool hasPairFileName(std::string_view path) { return std::ranges::contains(pairFileNames, fileNameOf(path)); }
 
 /// Returns true if `path` is such a file.
 inline bool isPairFile(const std::map<std::string, std::string>& files, const std::string& path)

@@ -75,22 +75,22 @@ std::optional<ServerAspect> hiddenWorkloadAspect(const YamlKeyPath& path)
 /// that the server expands itself, such as an annotation template, is not a placeholder.
 std::optional<ServerAspect> hiddenAspect(FileRole role, const YamlKeyPath& path, std::string_view text)
 {
-    const auto isBelow = [&](std::string_view key) { return std::ranges::find(path, key) != path.end(); };
+    const auto isBelow = [&](std::string_view key) { return std::ranges::contains(path, key); };
     // Fast path: there can be many values, and most contain no placeholder characters.
-    if (text.find_first_of("${<%@[") == std::string_view::npos && text.find("__") == std::string_view::npos)
+    if (text.find_first_of("${<%@[") == std::string_view::npos && !text.contains("__"))
         return std::nullopt;
     if (role == FileRole::Rules && isBelow("annotations"))
         return std::nullopt;
     if (role == FileRole::ComposeService || role == FileRole::Manifest) {
         // Compose fills in ${NAME} itself, and Kubernetes $(NAME).
-        const bool expandsVariables = role == FileRole::ComposeService || text.find("$(") != std::string_view::npos;
+        const bool expandsVariables = role == FileRole::ComposeService || text.contains("$(");
         return (expandsVariables ? hasExternalTemplateAction(text) : hasPlaceholder(text)) ? hiddenWorkloadAspect(path)
                                                                                            : std::nullopt;
     }
     const bool hasOwnTemplates = isBelow("receivers") ||
         (role == FileRole::Rules && path.size() > 2 && !isBelow("expr")) ||
         (role == FileRole::AlertmanagerConfiguration && isBelow("labels"));
-    const bool hasBraces = !hasOwnTemplates && text.find("{{") != std::string_view::npos;
+    const bool hasBraces = !hasOwnTemplates && text.contains("{{");
     if (!hasBraces && (!hasPlaceholder(text) || (isBelow("external_labels") && path.size() > 2)))
         return std::nullopt;
     if (role == FileRole::Rules || isBelow("rule_files"))

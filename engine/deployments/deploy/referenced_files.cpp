@@ -63,7 +63,7 @@ std::vector<std::string> findReferencedFiles(
     } else {
         addPathCandidates(text.substr(0, 4096), words); // a script
     }
-    if (file.find("compose") != std::string::npos)
+    if (file.contains("compose"))
         words.emplace_back(".env");
     std::vector<std::string> found;
     for (std::string_view word : words) {
@@ -71,17 +71,17 @@ std::vector<std::string> findReferencedFiles(
             {"/etc/prometheus/", "/etc/alertmanager/"}) // paths on the server, not on this machine
             if (word.starts_with(serverFolder))
                 word.remove_prefix(serverFolder.size());
-        if (word.starts_with('$') && text.find("valueFiles") != std::string::npos) // Argo CD's "$values/prod.yaml"
+        if (word.starts_with('$') && text.contains("valueFiles")) // Argo CD's "$values/prod.yaml"
             word.remove_prefix(word.find('/') + 1);
-        const bool looksLikePath = word != "." && word != ".." && word != "/" && word != "./" &&
-            (word.find('.') != std::string_view::npos || word.find('/') != std::string_view::npos);
+        const bool looksLikePath =
+            word != "." && word != ".." && word != "/" && word != "./" && (word.contains('.') || word.contains('/'));
         const auto path = looksLikePath ? resolvePath(folderOf(file), word) : std::string();
         // Skip the file's own parent folders: such a mount serves some purpose other than configuration.
         const bool isInScope = folder ? !relativeToFolder(*folder, path).empty()
                                       : !word.starts_with('/') && relativeToFolder(path, file).empty();
         if (path.empty() || !isInScope || path == file)
             continue; // never read outside the requested scope
-        for (const auto& match : word.find('*') == std::string_view::npos ? std::vector{path} : glob(disk, path))
+        for (const auto& match : !word.contains('*') ? std::vector{path} : glob(disk, path))
             if (disk.follow(match) && !hasZipExtension(match)) // a server would not look inside an archive
                 found.push_back(match);
     }
@@ -94,7 +94,7 @@ std::vector<std::string> findUnloadedBases(
     const Disk& disk, const std::optional<std::string>& folder, const std::string& file, const InputFiles& files)
 {
     std::vector<std::string> out;
-    if (std::ranges::find(kustomizationFileNames, fileNameOf(file)) == kustomizationFileNames.end())
+    if (!std::ranges::contains(kustomizationFileNames, fileNameOf(file)))
         return out;
     const auto document = makeDocument(files.texts.at(file), {.file = file, .line = 1, .column = 1});
     for (const auto* key : {"resources", "bases", "components"})
@@ -184,7 +184,7 @@ std::size_t addReferencedFiles(const Disk& disk, const std::optional<std::string
             files.texts.merge(found->texts);
             files.unread.merge(found->unread);
             files.individualFiles.merge(found->individualFiles);
-            files.gaps.insert(files.gaps.end(), found->gaps.begin(), found->gaps.end());
+            files.gaps.append_range(found->gaps);
         }
     }
     return addedCount;

@@ -24,7 +24,7 @@ std::string globToRegex(std::string_view pattern)
     for (const char c : pattern) {
         if (c == '*' || c == '?')
             expression += c == '*' ? "[^/]*" : "[^/]";
-        else if (std::string_view(".+()|{}^$").find(c) != std::string_view::npos)
+        else if (std::string_view(".+()|{}^$").contains(c))
             expression += std::string("\\") + c;
         else
             expression += c;
@@ -99,7 +99,7 @@ bool checkReadable(DeployedServer& server, const SourceDocument& document, FileR
             .text = isTemplateFile(document) ? I18n::tr("This file is a template. Check the file that is made of it.")
                                              : I18n::tr("This file is not valid YAML.")});
     for (Gap& gap : gaps)
-        if (std::ranges::find(server.gaps, gap) == server.gaps.end())
+        if (!std::ranges::contains(server.gaps, gap))
             server.gaps.push_back(std::move(gap));
     return document.root != nullptr;
 }

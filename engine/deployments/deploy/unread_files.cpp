@@ -21,14 +21,14 @@ bool mayDescribeDeployment(std::string_view path)
     constexpr std::array<std::string_view, 10> suffixes{
         ".yml", ".yaml", ".env", ".sh", ".service", ".conf", ".container", ".network", ".volume", "Dockerfile"};
     return std::ranges::any_of(suffixes, [&](std::string_view suffix) { return path.ends_with(suffix); }) ||
-        fileNameOf(path).starts_with(".env") || path.find("etc/") != std::string_view::npos;
+        fileNameOf(path).starts_with(".env") || path.contains("etc/");
 }
 
 /// Returns true if `path` is next to the file that defines `server`, or in the same machine's folder tree.
 bool isNearServer(const std::string& path, const DeployedServer& server)
 {
     return stripGenericFolders(folderOf(path)) == stripGenericFolders(folderOf(server.location.file)) ||
-        (server.location.file.find("etc/") != std::string::npos &&
+        (server.location.file.contains("etc/") &&
             path.starts_with(server.location.file.substr(0, server.location.file.find("etc/") + 4)));
 }
 
@@ -55,9 +55,9 @@ bool isStrayYaml(const DeploymentInput& input, const std::string& path)
 {
     const auto isYaml = [](std::string_view name) { return name.ends_with(".yml") || name.ends_with(".yaml"); };
     const auto fileName = fileNameOf(path);
-    return isYaml(path) && fileName.find("compose") == std::string_view::npos &&
-        std::ranges::none_of(input.files,
-            [&](const auto& file) { return !isYaml(file.first) && file.second.find(fileName) != std::string::npos; });
+    return isYaml(path) && !fileName.contains("compose") && std::ranges::none_of(input.files, [&](const auto& file) {
+        return !isYaml(file.first) && file.second.contains(fileName);
+    });
 }
 
 /// Records an unreadable file as missing information (a Gap) on each server that the file may affect. If no server is
@@ -88,7 +88,7 @@ void addUnreadableFileGap(DeploymentInput& input, const SourceLocation& location
 void addUniqueGaps(DeployedServer& server, const std::vector<Gap>& gaps)
 {
     for (const Gap& gap : gaps)
-        if (std::ranges::find(server.gaps, gap.location, &Gap::location) == server.gaps.end())
+        if (!std::ranges::contains(server.gaps, gap.location, &Gap::location))
             server.gaps.push_back(gap);
 }
 
@@ -100,7 +100,7 @@ void addServicePlaceholderGaps(
     for (const auto& member : services.members) {
         const SourceDocument service{.text = {}, .location = document.location, .root = {document.root, &member.value}};
         for (DeployedServer* server : nearbyServers)
-            if (std::ranges::find(server->names, member.key.text()) != server->names.end() ||
+            if (std::ranges::contains(server->names, member.key.text()) ||
                 server->name.starts_with(member.key.scalar + "-"))
                 addUniqueGaps(*server, findPlaceholderGaps(service, FileRole::ComposeService));
     }
@@ -115,7 +115,7 @@ void addManifestPlaceholderGaps(const SourceDocument& document, const std::vecto
     const bool mayAffectPods = !kind.known || kind.value == "Service" || kind.value == "PodDisruptionBudget";
     const auto lastLine = document.location.line + std::ranges::count(document.text, '\n');
     const bool mentionsServer = std::ranges::any_of(nearbyServers, [&](const DeployedServer* server) {
-        return document.text.find(server->name.substr(0, server->name.find('-'))) != std::string::npos;
+        return document.text.contains(server->name.substr(0, server->name.find('-')));
     });
     for (DeployedServer* server : nearbyServers) {
         const SourceLocation& location = server->location;

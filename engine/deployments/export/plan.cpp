@@ -47,7 +47,7 @@ void addGroupMembers(const deploy::Deployment& deployment, const PlatformTraits&
     if (group.kind == deploy::ServerKind::Prometheus && platform.isKubernetes) { // all pods share one configuration
         const auto allServers = std::exchange(servers, serversOfFirstSite(deployment, servers));
         for (const deploy::DeployedServer* server : allServers)
-            if (std::ranges::find(servers, server) == servers.end())
+            if (!std::ranges::contains(servers, server))
                 omissionNotes.push_back("`" + server->name +
                     "`: its external labels say that it belongs to another site than " + servers.front()->name +
                     ". Export each site from a folder of its own.");
@@ -319,7 +319,7 @@ Result<ExportPlan> makeExportPlan(const deploy::Deployment& deployment, const Pl
     plan.clusterName = deployment.clusterName.empty() ? "high-availability" : deployment.clusterName;
     plan.originalAddresses.emplace(deployment);
     for (const deploy::DeployedServer* other : deployment.serversOfKind(deploy::ServerKind::Other))
-        plan.otherServiceNames.insert(plan.otherServiceNames.end(), other->names.begin(), other->names.end());
+        plan.otherServiceNames.append_range(other->names);
     for (ServerGroup* group : {&plan.prometheus, &plan.alertmanager})
         addGroupMembers(deployment, platform, *group, plan.omissionNotes);
     assignMachines(plan, deployment);

@@ -36,9 +36,9 @@ ScrapeProfile scrapeProfileOf(const deploy::Deployment& deployment, const deploy
         const bool isMonitoringServer =
             std::ranges::any_of(deployment.servers, [&](const deploy::DeployedServer& candidate) {
                 return candidate.kind != deploy::ServerKind::Other &&
-                    (candidate.name == host || std::ranges::find(candidate.names, host) != candidate.names.end());
+                    (candidate.name == host || std::ranges::contains(candidate.names, host));
             });
-        const bool isSiteLocal = host.find('.') == std::string::npos; // a short name resolves only within its site
+        const bool isSiteLocal = !host.contains('.'); // a short name resolves only within its site
         if (!lint::isLoopback(host) && !isMonitoringServer)
             out.targets.insert((isSiteLocal ? server.site + " " : std::string()).append(address));
     };
@@ -85,7 +85,7 @@ bool isTypicalSiteLabel(const std::string& label)
 {
     constexpr auto siteLabelNames = std::to_array<std::string_view>({"site", "region", "zone", "datacenter",
         "datacentre", "dc", "location", "country", "cluster", "env", "environment", "stage", "tenant", "customer"});
-    return std::ranges::find(siteLabelNames, label) != siteLabelNames.end();
+    return std::ranges::contains(siteLabelNames, label);
 }
 
 /// Finds the external labels that differ between servers, and decides which of them identify replicas.
@@ -141,7 +141,7 @@ private:
     /// "replica" in its name and `label` does not.
     bool hasBetterReplicaLabel(const std::string& label) const
     {
-        const auto mentionsReplica = [](const std::string& name) { return name.find("replica") != std::string::npos; };
+        const auto mentionsReplica = [](const std::string& name) { return name.contains("replica"); };
         return !mentionsReplica(label) && std::ranges::any_of(m_differingLabels, mentionsReplica);
     }
 

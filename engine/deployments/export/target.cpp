@@ -60,7 +60,7 @@ bool namesExternalAlertmanager(const lint::CheckFinding& finding, const deploy::
         for (const deploy::AlertmanagerTargets& entry : server.prometheus->alertmanagers)
             for (const deploy::SourceValue& target : entry.targets.staticTargets)
                 if (const auto host = lint::parseHostAndPort(target.value).host; std::ranges::contains(host, '.') &&
-                    !lint::isLoopback(host) && host.find(".svc") == std::string::npos &&
+                    !lint::isLoopback(host) && !host.contains(".svc") &&
                     std::ranges::contains(finding.subjects, target.value))
                     return true;
     }
@@ -84,7 +84,7 @@ std::vector<std::string> findNewErrors(const deploy::Deployment& input, const de
             source.deployment = input;
             before = lint::checkDeployment(source);
         }
-        if (std::ranges::find(*before, finding.rule, &lint::CheckFinding::rule) == before->end())
+        if (!std::ranges::contains(*before, finding.rule, &lint::CheckFinding::rule))
             appendUnique(out, finding.location.file + ": " + finding.message);
     }
     return out;
@@ -129,7 +129,7 @@ std::vector<std::string> findCorrectedFaults(
     std::vector<std::string> out;
     for (const lint::CheckFinding& finding : lint::checkDeployment(source))
         if (finding.severity != lint::Severity::Hint &&
-            std::ranges::count(exportFindings, finding.rule, &lint::CheckFinding::rule) == 0)
+            !std::ranges::contains(exportFindings, finding.rule, &lint::CheckFinding::rule))
             appendUnique(out, finding.message);
     return out;
 }

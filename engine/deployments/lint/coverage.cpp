@@ -71,7 +71,7 @@ private:
         const std::vector<FileRejection> none; // loading the files is expensive
         const auto unchecked =
             findUncheckedSettings(m_server, findNewerRelease(m_server) ? m_view.fileRejections() : none);
-        m_gaps.insert(m_gaps.end(), unchecked.begin(), unchecked.end());
+        m_gaps.append_range(unchecked);
         const std::string emptyText;
         const ServerFileValidator loader(m_server, emptyText);
         const auto& version = m_server.version;

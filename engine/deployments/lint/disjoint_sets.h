@@ -15,6 +15,7 @@ public:
     explicit DisjointSets(std::size_t count)
         : m_parents(count)
     {
+        // NOLINTNEXTLINE(modernize-use-ranges): the web build lacks std::ranges::iota
         std::iota(m_parents.begin(), m_parents.end(), std::size_t{0});
     }
 

@@ -27,7 +27,7 @@ bool isCallOf(const Expr& expr, std::string_view namePrefix)
 void collectInstantSelectors(const Expr& expr, std::vector<const VectorSelector*>& out)
 {
     if (const auto* selector = expr.as<VectorSelector>()) {
-        if (selector->name.find(':') == std::string::npos)
+        if (!selector->name.contains(':'))
             out.push_back(selector);
         return;
     }
@@ -180,7 +180,7 @@ bool mayDetectMissingJob(const promql::Expr& expr)
     const auto selectors =
         expr.as<promql::Aggregate>() != nullptr ? instantSelectors(expr) : std::vector<const VectorSelector*>();
     return isCallOf(expr, "absent") || (binary != nullptr && binary->op == Token::Unless) ||
-        std::ranges::count(selectors, "up", &VectorSelector::name) > 0 ||
+        std::ranges::contains(selectors, "up", &VectorSelector::name) ||
         std::ranges::any_of(
             promql::childrenOf(expr), [](const promql::ExprPtr* child) { return mayDetectMissingJob(**child); });
 }

@@ -16,7 +16,7 @@ bool isNameCharacter(char c) { return std::isalnum(static_cast<unsigned char>(c)
 void FindingMessage::append(const FindingMessage& sentence)
 {
     text += " " + sentence.text;
-    subjects.insert(subjects.end(), sentence.subjects.begin(), sentence.subjects.end());
+    subjects.append_range(sentence.subjects);
 }
 
 FindingMessage asSubject(const std::string& name) { return {name, {name}}; }

@@ -36,7 +36,7 @@ template <class... Parts> FindingMessage formatMessage(std::string_view pattern,
 {
     FindingMessage out(formatText(pattern, {FindingMessage(parts).text...}));
     for (const FindingMessage& part : {FindingMessage(parts)...})
-        out.subjects.insert(out.subjects.end(), part.subjects.begin(), part.subjects.end());
+        out.subjects.append_range(part.subjects);
     return out;
 }
 

@@ -99,7 +99,7 @@ bool areLabelledAsReplicas(const deploy::DeployedServer& a, const deploy::Deploy
     const auto& labelsB = b.prometheus->externalLabels;
     bool haveReplica = false;
     const bool areAlike = std::ranges::equal(labelsA, labelsB, [&](const auto& labelA, const auto& labelB) {
-        const bool isReplica = labelA.first.find("replica") != std::string::npos;
+        const bool isReplica = labelA.first.contains("replica");
         haveReplica = haveReplica || (isReplica && labelA.second.value != labelB.second.value);
         return labelA.first == labelB.first && (isReplica || labelA.second.value == labelB.second.value);
     });
@@ -113,7 +113,7 @@ bool isReplicaLabelName(std::string_view label)
     constexpr std::array<std::string_view, 10> words{
         "replica", "prom", "monitor", "host", "instance", "machine", "node", "server", "pod", "member"};
     const std::string name = lowerAscii(std::string(label));
-    return std::ranges::any_of(words, [&](std::string_view word) { return name.find(word) != std::string::npos; });
+    return std::ranges::any_of(words, [&](std::string_view word) { return name.contains(word); });
 }
 
 /// Returns the external labels of a Prometheus without the replica labels. The remaining labels identify its site. If a
@@ -158,7 +158,7 @@ bool areEqualIgnoringDigits(std::string a, std::string b)
 /// target's name has no dot, because a name such as "app:80" means a different host in each network.
 bool scrapeSameHosts(const ReplicaCandidate& a, const ReplicaCandidate& b)
 {
-    const auto isQualifiedName = [](const std::string& target) { return target.find('.') != std::string::npos; };
+    const auto isQualifiedName = [](const std::string& target) { return target.contains('.'); };
     const auto valuesOf = [](const deploy::DeployedServer& server) {
         std::vector<std::string> out;
         for (const auto& label : server.prometheus->externalLabels)

@@ -16,7 +16,7 @@ JobIndex::JobIndex(const deploy::PrometheusSetup& setup)
 
 std::vector<const deploy::ScrapeJob*> JobIndex::jobsOf(const promql::VectorSelector& selector) const
 {
-    if (std::ranges::count(selector.matchers, "job", &model::Matcher::name) == 0)
+    if (!std::ranges::contains(selector.matchers, "job", &model::Matcher::name))
         return m_all;
     const auto exact = std::ranges::find_if(selector.matchers, [](const model::Matcher& matcher) {
         return matcher.name() == "job" && matcher.type() == model::Matcher::Type::Equal;
@@ -24,7 +24,7 @@ std::vector<const deploy::ScrapeJob*> JobIndex::jobsOf(const promql::VectorSelec
     const bool hasExactName = exact != selector.matchers.end();
     auto out = hasExactName ? m_unnamed : m_all;
     if (const auto named = hasExactName ? m_byName.find(exact->value()) : m_byName.end(); named != m_byName.end()) {
-        out.insert(out.end(), named->second.begin(), named->second.end());
+        out.append_range(named->second);
         std::ranges::sort(out);
     }
     std::erase_if(out, [&](const deploy::ScrapeJob* job) { return !mayMatchJob(selector, *job); });

@@ -34,7 +34,7 @@ constexpr std::array<std::string_view, 7> helpFlags{
 /// build has the flag.
 std::optional<ReleaseFlag> findUpstreamFlag(deploy::ServerKind kind, std::string_view name)
 {
-    if (std::ranges::find(helpFlags, name) != helpFlags.end())
+    if (std::ranges::contains(helpFlags, name))
         return ReleaseFlag{.name = name};
     const auto flag = deploy::findReleaseFlag(kind, name);
     return flag && !flag->isLabOnly() && flag->note != ReleaseFlag::Note::DebianOnly ? flag : std::nullopt;
@@ -224,7 +224,7 @@ bool mayBeSupportedByBuild(const deploy::DeployedServer& server, std::string_vie
 
 bool isInvalidInFutureReleases(deploy::ServerKind kind, std::string_view key, bool isTopLevel)
 {
-    const auto isAmong = [&](const auto& keys) { return std::ranges::find(keys, key) != keys.end(); };
+    const auto isAmong = [&](const auto& keys) { return std::ranges::contains(keys, key); };
     const bool isMisplaced =
         kind == deploy::ServerKind::Prometheus ? isAmong(misplacedInPrometheus) : isAmong(misplacedInAlertmanager);
     return (isTopLevel && isMisplaced) || isMistypedKey(key) || key == "scrape_classic_histograms" ||

@@ -33,7 +33,7 @@ public:
         : m_count(requirements.size())
     {
         assert(m_count <= m_requirements.size());
-        std::copy(requirements.begin(), requirements.end(), m_requirements.begin());
+        std::ranges::copy(requirements, m_requirements.begin());
     }
 
     std::span<const RuleRequirement> all() const { return {m_requirements.data(), m_count}; }

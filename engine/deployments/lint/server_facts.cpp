@@ -147,7 +147,7 @@ bool isOnHostNetwork(const deploy::DeployedServer& server) { return std::ranges:
 deploy::Tristate expandsExternalLabels(const deploy::DeployedServer& server)
 {
     for (const deploy::SourceValue* features : server.flagsNamed("enable-feature"))
-        if (features->value.find("expand-external-labels") != std::string::npos)
+        if (features->value.contains("expand-external-labels"))
             return deploy::Tristate::Yes;
     if (server.version)
         return server.version->major >= 3 ? deploy::Tristate::Yes
@@ -254,7 +254,7 @@ bool isDiscardReceiverName(std::string_view name)
     constexpr std::array<std::string_view, 9> words{
         "null", "none", "blackhole", "black-hole", "black_hole", "silent", "drop", "devnull", "noop"};
     const std::string lower = lowerAscii(std::string(name));
-    return std::ranges::any_of(words, [&](std::string_view word) { return lower.find(word) != std::string::npos; });
+    return std::ranges::any_of(words, [&](std::string_view word) { return lower.contains(word); });
 }
 
 bool isPagingSeverity(std::string_view severity) { return severity == "critical" || severity == "page"; }

@@ -48,13 +48,13 @@ bool doRepairsWork(const deploy::DeploymentInput& input, const std::vector<Check
     const auto isUnresolvedOrNew = [&](const CheckFinding& after) {
         const auto isSame = [&](const CheckFinding* finding) { // An insertion moves later findings, and may leave one
                                                                // about the next missing item at the same place.
-            const bool isReplacement = !finding->repair->before.empty() &&
-                finding->repair->after.find(finding->repair->before) == std::string::npos;
+            const bool isReplacement =
+                !finding->repair->before.empty() && !finding->repair->after.contains(finding->repair->before);
             return finding->rule == after.rule && finding->location.file == after.location.file &&
                 (finding->message == after.message || (isReplacement && finding->location == after.location));
         };
         return std::ranges::any_of(repaired, isSame) ||
-            (after.severity == Severity::Error && std::ranges::count(before, after.rule, &CheckFinding::rule) == 0);
+            (after.severity == Severity::Error && !std::ranges::contains(before, after.rule, &CheckFinding::rule));
     };
     return changed.errors.size() <= input.errors.size() &&
         changed.deployment.servers.size() == input.deployment.servers.size() &&

@@ -11,7 +11,7 @@ namespace {
 
 bool wordListContains(std::string_view words, const std::string& word)
 {
-    return (" " + std::string(words) + " ").find(" " + word + " ") != std::string::npos;
+    return (" " + std::string(words) + " ").contains(" " + word + " ");
 }
 
 /// Returns true if `test` is true for a requirement of `rule` that `gap` leaves unmet.

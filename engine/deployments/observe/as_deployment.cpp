@@ -70,7 +70,7 @@ void applyPrometheusFacts(
     server.files.push_back(makeMountedFile(path, facts.configuration, webPageLocation(observed, "/config")));
     server.prometheus = deploy::readPrometheusSetup(server.files.front().document);
     server.prometheus->areRulesKnown = facts.areRulesKnown;
-    server.prometheus->areJobsKnown = facts.configuration.find("\nscrape_config_files:") == std::string::npos;
+    server.prometheus->areJobsKnown = !facts.configuration.contains("\nscrape_config_files:");
     for (deploy::ScrapeJob& job : server.prometheus->jobs)
         stripLocalPaths(facts, job);
     for (const ReconstructedRuleFile& rules : facts.rules) {

@@ -30,7 +30,7 @@ std::optional<Time> parseHttpDate(std::string_view text)
     };
     const auto month = months.find(text.substr(8, 3));
     const std::array<int, 5> parts{number(5, 2), number(12, 4), number(17, 2), number(20, 2), number(23, 2)};
-    if (month == std::string_view::npos || month % 3 != 0 || std::ranges::count(parts, -1) > 0)
+    if (month == std::string_view::npos || month % 3 != 0 || std::ranges::contains(parts, -1))
         return std::nullopt;
     const std::chrono::year_month_day day{std::chrono::year{parts[1]},
         std::chrono::month{static_cast<unsigned>(month / 3 + 1)}, std::chrono::day{static_cast<unsigned>(parts[0])}};

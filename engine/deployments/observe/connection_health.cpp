@@ -19,7 +19,7 @@ bool hasSignificantFailures(const AttemptCounts& requests)
 bool failsToSendAlertsTo(const PrometheusFacts& facts, const std::string& alertmanager)
 {
     const auto count = facts.requests.find(alertmanager);
-    const bool isActive = std::ranges::find(facts.alertmanagers, alertmanager) != facts.alertmanagers.end();
+    const bool isActive = std::ranges::contains(facts.alertmanagers, alertmanager);
     return isActive && count != facts.requests.end() && hasSignificantFailures(count->second);
 }
 

@@ -103,7 +103,7 @@ std::vector<deploy::Gap> gapsOfServer(const ObservedServer& observed, const Serv
         makeUnknownGap(ServerAspect::Storage, I18n::tr("No server reports whether its data outlives a restart.")));
     if (facts.alertmanager)
         addAlertmanagerGaps(observed, facts, out);
-    if (facts.prometheus && facts.prometheus->configuration.find("\nscrape_config_files:") != std::string::npos)
+    if (facts.prometheus && facts.prometheus->configuration.contains("\nscrape_config_files:"))
         out.push_back(
             makeUnknownGap(ServerAspect::Jobs, I18n::tr("Prometheus does not show the jobs of scrape_config_files.")));
     return out;

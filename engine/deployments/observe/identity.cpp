@@ -36,7 +36,7 @@ IdentificationFailure diagnoseResponse(const ServerResponse& response)
             UnavailableReason::Down, I18n::tr("a proxy answers that it cannot reach the server (status %1)"));
     if (response.status >= 500)
         return makeFailure(UnavailableReason::Down, I18n::tr("it answers with an error (status %1)"));
-    if (response.status == 400 && response.body.find("HTTPS server") != std::string::npos)
+    if (response.status == 400 && response.body.contains("HTTPS server"))
         return makeFailure(UnavailableReason::UnknownService,
             I18n::tr("it answers over TLS alone. Write https:// in place of http://"));
     if (response.status == 200)

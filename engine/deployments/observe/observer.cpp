@@ -16,7 +16,7 @@ constexpr Duration pingCheckInterval = std::chrono::milliseconds{500};
 /// Appends advice to an "unknown authority" TLS error, which is the most common problem on first use.
 std::string withCertificateHint(std::string error)
 {
-    if (error.find("unknown authority") != std::string::npos)
+    if (error.contains("unknown authority"))
         error += ". " + I18n::tr("Name its certificate in a file for --http.config.file, as tls_config: {ca_file: …}");
     return error;
 }

@@ -86,7 +86,7 @@ std::string formatRuleGroupYaml(const json::Value& group, const std::string& con
 {
     std::string out = "- name: " + yaml::quoteScalar(group["name"].text()) + "\n";
     const auto interval = formatDuration(durationFromSeconds(group["interval"]));
-    if (configuration.find("  evaluation_interval: " + interval + "\n") == std::string::npos)
+    if (!configuration.contains("  evaluation_interval: " + interval + "\n"))
         out += "  interval: " + interval + "\n";
     if (const double limit = group["limit"].numberOr(0); limit > 0)
         out += "  limit: " + std::to_string(static_cast<long long>(limit)) + "\n";

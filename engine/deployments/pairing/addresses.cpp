@@ -102,8 +102,8 @@ Status redirectTarget(
     for (std::size_t i = 0; i < itemsOf(editor.at(rules)).size(); ++i) // an exporter that probes the targets
         if (memberText(editor.at(rules / i), "target_label") == "__address__" &&
             memberText(editor.at(rules / i), "replacement") == from &&
-            std::ranges::count(editor.at(rules)->items, "instance",
-                [](const yaml::Node& rule) { return memberText(&rule, "target_label"); }) > 0)
+            std::ranges::contains(editor.at(rules)->items, "instance",
+                [](const yaml::Node& rule) { return memberText(&rule, "target_label"); }))
             return editor.replace(rules / i / "replacement", to, {});
     return appendItems(editor, rules,
         "# Both servers scrape " + from + " at " + to +
@@ -265,7 +265,7 @@ Status shareServices(PairPlatform& platform, const PairMember& first)
         std::string text = draft.text(place.file);
         const std::string url = "http://" + address;
         const auto [host, port] = lint::parseHostAndPort(address);
-        if (lint::isLoopback(host) && (port == 0 || text.find(url) == std::string::npos)) { // mail, TLS, or a variable
+        if (lint::isLoopback(host) && (port == 0 || !text.contains(url))) { // mail, TLS, or a variable
             draft.result().hasSingleReceiver |= first->kind == ServerKind::Alertmanager;
             draft.warn(I18n::tr("%1 connects to %2. Install that program on the second machine first."),
                 {lint::kindName(first->kind, 1), address});
@@ -273,7 +273,7 @@ Status shareServices(PairPlatform& platform, const PairMember& first)
         }
         const auto common = platform.shareAddress(first, address);
         HALAB_TRY(common);
-        if (*common != address && text.find(url) == std::string::npos)
+        if (*common != address && !text.contains(url))
             return refuseToChange(place.file);
         text = draft.text(place.file);
         for (const char* end : {"/", "'", "\"", "\n", " ", "?", "}", ","})

@@ -29,8 +29,8 @@ Result<convert::DeploymentPatch> splitOffReplicas(
         const auto first = std::ranges::find(opened->nodes, node.kind, &lab::NodeSpec::kind);
         const bool isPrometheus = node.kind == lab::NodeKind::Prometheus;
         if ((!isPrometheus && node.kind != lab::NodeKind::Alertmanager) || first == opened->nodes.end() ||
-            std::ranges::count(opened->nodes, node.name, &lab::NodeSpec::name) > 0 ||
-            std::ranges::count(design.nodes, first->name, &lab::NodeSpec::name) == 0)
+            std::ranges::contains(opened->nodes, node.name, &lab::NodeSpec::name) ||
+            !std::ranges::contains(design.nodes, first->name, &lab::NodeSpec::name))
             continue;
         HALAB_TRY(lab::applyDesignEdit(design, {.verb = lab::DesignEdit::remove, .name = node.name}));
         const auto kind = isPrometheus ? deploy::ServerKind::Prometheus : deploy::ServerKind::Alertmanager;
@@ -43,7 +43,7 @@ Result<convert::DeploymentPatch> splitOffReplicas(
     }
     auto out = convert::makeDeploymentPatch(input, design);
     HALAB_TRY(out);
-    out->omissions.insert(out->omissions.end(), omissions.begin(), omissions.end());
+    out->omissions.append_range(omissions);
     return out;
 }
 

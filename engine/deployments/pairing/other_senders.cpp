@@ -24,7 +24,7 @@ struct OtherSender {
 
 bool mentionsSenderKey(const std::string& text)
 {
-    return std::ranges::any_of(senderKeys, [&](std::string_view key) { return text.find(key) != std::string::npos; });
+    return std::ranges::any_of(senderKeys, [&](std::string_view key) { return text.contains(key); });
 }
 
 void collectSenders(const deploy::SourceDocument& document, const yaml::Node& node, std::vector<OtherSender>& out)

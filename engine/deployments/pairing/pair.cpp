@@ -65,7 +65,7 @@ Status runSteps(
     const bool connects = addsServers || std::ranges::any_of(findings, isDisconnection);
     const auto dropLabels = [&] {
         const auto current = addsServers ? lint::checkDeployment(draft.input()) : findings;
-        return std::ranges::count(current, lint::replicaLabelInAlerts.id, &lint::CheckFinding::rule) > 0
+        return std::ranges::contains(current, lint::replicaLabelInAlerts.id, &lint::CheckFinding::rule)
             ? dropDifferingLabels(draft)
             : Status();
     };

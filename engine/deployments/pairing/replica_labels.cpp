@@ -24,7 +24,7 @@ bool dependsOnExternalLabels(const PairDraft& draft, const yaml::Node& configura
     const auto isThanosSidecar = [](const deploy::DeployedServer& server) {
         return server.flag("prometheus.url") != nullptr;
     };
-    const auto hasDollar = [](const auto& label) { return label.second.find('$') != std::string::npos; };
+    const auto hasDollar = [](const auto& label) { return label.second.contains('$'); };
     return yaml::memberOf(&configuration, "remote_read") != nullptr ||
         std::ranges::any_of(draft.input().deployment.servers, isThanosSidecar) ||
         (lint::expandsExternalLabels(*draft.first(ServerKind::Prometheus).server) != deploy::Tristate::Yes &&
@@ -113,7 +113,7 @@ Status dropDifferingLabels(PairDraft& draft)
                        otherLabels = lint::externalLabelsOf(*other.server);
             if (ownLabels && otherLabels)
                 for (const auto& label : *ownLabels)
-                    if (std::ranges::count(*otherLabels, label) == 0)
+                    if (!std::ranges::contains(*otherLabels, label))
                         differing.insert(label.first);
         }
     const auto places = draft.configurations(ServerKind::Prometheus);

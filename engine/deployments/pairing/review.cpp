@@ -68,7 +68,7 @@ Status reviewFiles(PairDraft& draft)
     PairResult& result = draft.result();
     for (const auto& entry : result.files) {
         const std::string& file = entry.first;
-        const bool isSigned = entry.second.find("\nsops:\n") != std::string::npos;
+        const bool isSigned = entry.second.contains("\nsops:\n");
         if (isSigned || isGeneratedFile(draft.original(), file)) {
             const auto known = deploy::findSecrets(result.deployment);
             for (const auto& changed : result.files)
@@ -161,7 +161,7 @@ bool isDisconnection(const lint::CheckFinding& finding)
         &lint::gossipPortAsTarget, &lint::pathPrefixMissing, &lint::alertsThroughLoadBalancer,
         &lint::replicaLabelInAlerts, &lint::sharedDataFolder, &lint::prometheusServersDiffer,
         &lint::alertmanagerConfigsDiffer};
-    return finding.severity != lint::Severity::Hint && std::ranges::count(rules, finding.rule, &lint::LintRule::id) > 0;
+    return finding.severity != lint::Severity::Hint && std::ranges::contains(rules, finding.rule, &lint::LintRule::id);
 }
 
 Status reviewChanges(PairPlatform& platform, const std::vector<lint::CheckFinding>& before)
@@ -179,7 +179,7 @@ Status reviewChanges(PairPlatform& platform, const std::vector<lint::CheckFindin
     const auto findings = checkSelection(draft.input(), draft.result().deployment);
     std::set<std::string> reported;
     for (const lint::CheckFinding& finding : findings) {
-        const bool isOld = std::ranges::count(before, finding.rule, &lint::CheckFinding::rule) > 0,
+        const bool isOld = std::ranges::contains(before, finding.rule, &lint::CheckFinding::rule),
                    isError = finding.severity == lint::Severity::Error;
         const lint::LintRule& rule = lint::ruleOf(finding);
         const auto placed = placeInOriginal(draft, finding, before);
@@ -228,7 +228,7 @@ void reportWhatIsSingle(PairDraft& draft, const std::vector<lint::CheckFinding>&
     const auto prometheus = draft.members(ServerKind::Prometheus);
     const auto receivesSamples = [](const deploy::ServerFlag& flag) {
         return flag.name.ends_with("-receiver") ||
-            (flag.name == "enable-feature" && flag.value.value.find("-receiver") != std::string::npos);
+            (flag.name == "enable-feature" && flag.value.value.contains("-receiver"));
     };
     if (prometheus.back().isNew && std::ranges::any_of(prometheus.front()->flags, receivesSamples))
         draft.reportSingle(I18n::tr("Pushed samples reach only one Prometheus. Let their senders write to both, or the "
@@ -242,7 +242,7 @@ void reportWhatIsSingle(PairDraft& draft, const std::vector<lint::CheckFinding>&
                           "Grafana and other clients of the Service may get the new Prometheus, which starts empty.")
                     : I18n::tr("Grafana and other clients ask only the first Prometheus.")) +
             " " + explain::formatExerciseCommand(lint::queriesAlternateBetweenReplicas.id));
-    if (std::ranges::count(findings, lint::noDeadMansSwitch.id, &lint::CheckFinding::rule) > 0)
+    if (std::ranges::contains(findings, lint::noDeadMansSwitch.id, &lint::CheckFinding::rule))
         draft.reportSingle(I18n::tr("No heartbeat leaves your network, so nobody notices if all servers stop."));
 }
 

@@ -27,7 +27,7 @@ bool isGroupLoaded(const PairDraft& draft, const std::string& group)
 {
     return std::ranges::all_of(draft.members(ServerKind::Prometheus), [&](const PairMember& member) {
         const auto& setup = member->prometheus;
-        return setup && std::ranges::count(setup->alerts, group, &deploy::AlertRule::group) > 0;
+        return setup && std::ranges::contains(setup->alerts, group, &deploy::AlertRule::group);
     });
 }
 
@@ -212,7 +212,7 @@ std::vector<AlertLabels> listRoutedLabels(
     std::vector<AlertLabels> out;
     for (const deploy::AlertRule& alert : setup.alerts) {
         AlertLabels labels = alert.labels;
-        std::erase_if(labels, [](const auto& label) { return label.second.find("{{") != std::string::npos; });
+        std::erase_if(labels, [](const auto& label) { return label.second.contains("{{"); });
         if (out.size() < candidatesMax && !std::ranges::contains(out, labels) &&
             !lint::isHeartbeatOf(setup, promql::parseOfAnyRelease(alert.expression.value).get()))
             out.push_back(labels);

@@ -53,7 +53,7 @@ std::optional<std::uint16_t> chooseFreeGossipPort(PairDraft& draft)
     const std::uint16_t port = lint::gossipPortOf(*first.server);
     const auto publishesIt = [&](const deploy::DeployedServer& other) {
         return &other != first.server && other.machine == first->machine &&
-            std::ranges::count(other.publishedPorts, port, &deploy::PublishedPort::hostPort) > 0;
+            std::ranges::contains(other.publishedPorts, port, &deploy::PublishedPort::hostPort);
     };
     const bool isNewPair = draft.addsMachine() && draft.members(ServerKind::Alertmanager).back().isNew;
     return isNewPair && std::ranges::any_of(draft.input().deployment.servers, publishesIt)
@@ -85,7 +85,7 @@ std::optional<std::string> findOwnExternalUrl(const PairDraft& draft, const Pair
         return std::to_string(published == member->publishedPorts.end() ? web : published->hostPort);
     };
     const deploy::SourceValue* flag = sibling->flag("web.external-url");
-    if (flag == nullptr || draft.text(flag->location.file).find(flag->value) == std::string::npos) // it has a variable
+    if (flag == nullptr || !draft.text(flag->location.file).contains(flag->value)) // it has a variable
         return std::nullopt;
     std::string url = flag->value;
     if (draft.addsMachine())

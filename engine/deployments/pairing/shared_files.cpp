@@ -129,8 +129,8 @@ Status checkSharedFiles(PairDraft& draft)
         if (const std::string url =
                 draft.result().secretFiles.empty() ? draft.options().heartbeatUrl : heartbeatUrlFileName;
             !url.empty() && std::ranges::any_of(after, [&](const deploy::DeployedServer* server) {
-                return std::ranges::any_of(server->files,
-                    [&](const deploy::ServerFile& read) { return read.document.text.find(url) != std::string::npos; });
+                return std::ranges::any_of(
+                    server->files, [&](const deploy::ServerFile& read) { return read.document.text.contains(url); });
             }))
             return refuseSharedFile(draft, other, file,
                 I18n::tr("Its heartbeat would go to the same URL, and hide an outage of this pair."));
@@ -141,7 +141,7 @@ Status checkSharedFiles(PairDraft& draft)
             continue;
         const auto oldErrors = listErrorsOf(draft.original(), other);
         for (const lint::CheckFinding& error : listErrorsOf(draft.input(), other))
-            if (std::ranges::count(oldErrors, error.rule, &lint::CheckFinding::rule) == 0)
+            if (!std::ranges::contains(oldErrors, error.rule, &lint::CheckFinding::rule))
                 return refuseSharedFile(draft, other, file, error.message);
     }
     if (!changed.empty())

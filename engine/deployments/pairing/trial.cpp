@@ -79,7 +79,7 @@ bool reachesNobody(const drill::DeliveryRow& row)
 {
     using enum drill::DeliveryOutcome::State;
     const auto has = [&](drill::DeliveryOutcome::State state) {
-        return std::ranges::count(row.outcomes, state, &drill::DeliveryOutcome::state) > 0;
+        return std::ranges::contains(row.outcomes, state, &drill::DeliveryOutcome::state);
     };
     return !has(Arrives) && !has(NotJudged) && (has(SendFails) || has(NotReceived));
 }
@@ -99,7 +99,7 @@ const lint::CheckFinding* findWhyUnreachable(
         for (const deploy::DeployedIntegration& integration : receiver->integrations) {
             const auto found = std::ranges::find_if(findings, [&](const lint::CheckFinding& finding) {
                 return (finding.location == integration.url.location || finding.location == integration.location) &&
-                    !finding.restsOnGuess && std::ranges::count(rules, finding.rule, &lint::LintRule::id) > 0;
+                    !finding.restsOnGuess && std::ranges::contains(rules, finding.rule, &lint::LintRule::id);
             });
             if (found == findings.end())
                 return nullptr;
@@ -153,7 +153,7 @@ std::string reviewDeliveries(
         if (lost != review.deliveries.end() && std::ranges::contains(finding.alerts, lost->rules.front()))
             return describeLostAlert(*lost, describeCause(cause, pair.files));
         const auto isReported = [text = cause.explanation.text](
-                                    const std::string& warning) { return warning.find(text) != std::string::npos; };
+                                    const std::string& warning) { return warning.contains(text); };
         if (std::ranges::none_of(pair.warnings, isReported))
             pair.warnings.push_back(cause.explanation.text +
                 (finding.alerts.empty() ? "" : " (" + drill::formatShortList(finding.alerts) + ")"));
@@ -241,8 +241,8 @@ PairResult judgePair(const deploy::DeploymentInput& today, const verdict::DrillI
     for (const drill::DrillDoubt& doubt : patched.doubts)
         if (std::ranges::contains(doubt.promises, DrillPromise::Notified))
             appendUnique(doubts, doubt.text);
-    pair.assumptions.insert(pair.assumptions.end(), patched.cluster.caveats.begin(), patched.cluster.caveats.end());
-    pair.assumptions.insert(pair.assumptions.end(), doubts.begin(), doubts.end());
+    pair.assumptions.append_range(patched.cluster.caveats);
+    pair.assumptions.append_range(doubts);
     if (report.rows.empty() ||
         ((report.notifiesNobody || std::ranges::any_of(report.findings, drill::notifiesNobody)) &&
             !(doubts.empty() && report.doubts.empty()))) {

@@ -25,7 +25,7 @@ bool hasTimeIntervals(const Route* route)
     return !route->options().muteTimeIntervals.empty() || !route->options().activeTimeIntervals.empty();
 }
 std::string formatList(const StringList& names) { return "[" + joined(names) + "]"; }
-void append(StringList& lines, const StringList& more) { lines.insert(lines.end(), more.begin(), more.end()); }
+void append(StringList& lines, const StringList& more) { lines.append_range(more); }
 
 std::string formatNotification(const Notification& notification)
 {
@@ -109,7 +109,7 @@ private:
         for (const auto* route : routes)
             reasons.push_back(m_routing.describeRoute(*route));
         for (const auto& receiver : std::set(alert.expectedReceivers.begin(), alert.expectedReceivers.end()))
-            if (std::ranges::count(got, receiver) == 0)
+            if (!std::ranges::contains(got, receiver))
                 append(reasons, m_routing.explainNotRoutedTo(receiver, alert.labels));
         addFailure(alert, "goes to " + formatList(alert.expectedReceivers), formatList(got), std::move(reasons));
     }
@@ -296,7 +296,7 @@ private:
 
     static bool messageContains(const Notification& notification, const std::string& part)
     {
-        return notification.draft->text.find(part) != std::string::npos;
+        return notification.draft->text.contains(part);
     }
 
     /// Returns lines for the report of a failed test. They show the notification's route and the message that its
@@ -334,7 +334,7 @@ private:
         StringList routedLines, otherLines;
         for (const auto& [labels, outcome] : m_simulation.alerts) {
             const auto routes = m_routing.root().match(labels);
-            const bool isRouted = std::ranges::count(routes, receiver, receiverOf) > 0;
+            const bool isRouted = std::ranges::contains(routes, receiver, receiverOf);
             auto& lines = isRouted ? routedLines : otherLines;
             lines.push_back(outcome.origin);
             if (!outcome.firedAt || lines.size() > reasonsMax)

@@ -25,7 +25,7 @@ Result<StringList> expandFilePatterns(
         if (found.empty())
             return fail(
                 ErrorKind::NotFound, formatLocationPrefix(file.name, pattern.line) + "no file matches " + pattern.path);
-        paths.insert(paths.end(), found.begin(), found.end());
+        paths.append_range(found);
     }
     return paths;
 }

@@ -129,7 +129,7 @@ private:
             if (!lab::readString(item, "a matcher", m_parseContext, text))
                 continue;
             if (const auto parsed = alertmanager::parseMatchers(text, m_matcherMode))
-                result.insert(result.end(), parsed->begin(), parsed->end());
+                result.append_range(*parsed);
             else
                 m_parseContext.complain(item, parsed.error().message);
         }

@@ -55,7 +55,7 @@ bool isAlertAboutOwnReceiver(const FindingContext& context)
 {
     const auto& failures = context.finding.run.failures;
     return context.finding.promise == drill::DrillPromise::Noticed &&
-        std::ranges::count(failures, drill::DrillFailure::Kind::FailingReceiver, &drill::DrillFailure::kind) > 0;
+        std::ranges::contains(failures, drill::DrillFailure::Kind::FailingReceiver, &drill::DrillFailure::kind);
 }
 
 /// Detects that the remaining Alertmanager notifies the receiver at another address than the failed one would.
@@ -218,7 +218,7 @@ std::optional<RootCause> detectLateNotification(const FindingContext& context)
         context.receiverEvents(kind::notificationSent, alert == nullptr ? context.windowStart : alert->startsAt);
     const auto late = std::ranges::find_if(sent, [&](const Event* event) {
         const auto names = field::firingNames(*event);
-        return alert != nullptr && std::ranges::find(names, alert->name) != names.end();
+        return alert != nullptr && std::ranges::contains(names, alert->name);
     });
     if (late == sent.end())
         return std::nullopt;
@@ -425,7 +425,7 @@ std::optional<RootCause> detectDataLoss(const FindingContext& context, deploy::S
     });
     const auto canRestoreData = [&](const std::string& peer) {
         const Event* wiped = context.trace.lastEvent(lost.front(), {kind::nodeWiped}, context.finding.violationAt);
-        return std::ranges::find(lost, peer) == lost.end() &&
+        return !std::ranges::contains(lost, peer) &&
             !context.trace.isUnavailable(peer, TraceQuery::timeOf(*wiped) + std::chrono::seconds{1});
     };
     if (lost.empty() ||

@@ -64,7 +64,7 @@ void useDefaultTemplates(DrillCluster& cluster)
 bool hasDeliveryState(const std::vector<DeliveryRow>& rows, DeliveryOutcome::State state)
 {
     return std::ranges::any_of(rows,
-        [&](const DeliveryRow& row) { return std::ranges::count(row.outcomes, state, &DeliveryOutcome::state) > 0; });
+        [&](const DeliveryRow& row) { return std::ranges::contains(row.outcomes, state, &DeliveryOutcome::state); });
 }
 
 bool needsRepair(const std::vector<DeliveryRow>& rows, AssumedRepair repair)

@@ -119,10 +119,10 @@ void BaselineReviewer::reviewSendFailure(const DeliveryRow& row, DeliveryOutcome
     static const Regex templateError = *Regex::compile(
         R"((template|function) "[^"]*" not defined|no such template "[^"]*"|can't evaluate field \w+|unclosed action|unterminated quoted string|unexpected (EOF|\S+ in \w+))");
     std::string error;
-    const bool isTemplateError = outcome.detail.find("template:") != std::string::npos &&
-        templateError.expandFirst(outcome.detail, "${0}", error);
+    const bool isTemplateError =
+        outcome.detail.contains("template:") && templateError.expandFirst(outcome.detail, "${0}", error);
     const bool mayBeUnread =
-        error.find("template \"") != std::string::npos && !lint::wereAllTemplatesRead(m_context.server(outcome.sender));
+        error.contains("template \"") && !lint::wereAllTemplatesRead(m_context.server(outcome.sender));
     // Other errors may be due to a mock, or to the test alert's lack of annotations.
     if ((!isTemplateError || mayBeUnread) && !m_context.input.lab && !wasAnsweredByServer(outcome)) {
         outcome.state = DeliveryOutcome::State::NotJudged;
@@ -137,7 +137,7 @@ void BaselineReviewer::reviewSendFailure(const DeliveryRow& row, DeliveryOutcome
                                   : I18n::tr("Correct the address of the receiver."),
         .isInConfiguration = true};
     for (const deploy::SourceValue& name : lint::findUndefinedTemplates(m_context.server(outcome.sender)))
-        if (error.find('"' + name.value + '"') != std::string::npos)
+        if (error.contains('"' + name.value + '"'))
             addLocation(m_context, cause, name.location);
     if (const auto* integration = m_context.integration(outcome.sender, outcome.receiver, outcome.integration))
         addLocation(m_context, cause, integration->location);
@@ -201,7 +201,7 @@ void BaselineReviewer::reviewOutcome(const DeliveryRow& row, DeliveryOutcome& ou
     } else if (outcome.state == Arrives && isOnLocalhost(outcome.receiver)) {
         outcome = {SendFails, outcome.receiver, I18n::tr("localhost is Alertmanager's own container")};
     } else if (outcome.state == Inhibited &&
-        std::ranges::count(m_context.checkFindings, lint::alwaysInhibited.id, &lint::CheckFinding::rule) == 0) {
+        !std::ranges::contains(m_context.checkFindings, lint::alwaysInhibited.id, &lint::CheckFinding::rule)) {
         outcome = {NotJudged, outcome.receiver, I18n::tr("an alert that always fires may inhibit it")};
     } else if (outcome.state == Discarded && lint::isPagingSeverity(row.title) &&
         !lint::isDiscardReceiverName(outcome.receiver)) {
@@ -289,7 +289,7 @@ void addBaselineLosses(
 {
     auto& report = result.report;
     const bool hasUnjudged = std::ranges::any_of(report.deliveries, [](const DeliveryRow& row) {
-        return std::ranges::count(row.outcomes, DeliveryOutcome::State::NotJudged, &DeliveryOutcome::state) > 0;
+        return std::ranges::contains(row.outcomes, DeliveryOutcome::State::NotJudged, &DeliveryOutcome::state);
     });
     if (report.notifiesNobody && hasUnjudged && losses.empty()) {
         report.doubts.push_back(

@@ -59,7 +59,7 @@ bool isSameCause(const RootCause& a, const RootCause& b)
 
 template <class Item> void appendIfAbsent(std::vector<Item>& items, const Item& item)
 {
-    if (std::ranges::find(items, item) == items.end())
+    if (!std::ranges::contains(items, item))
         items.push_back(item);
 }
 
@@ -308,7 +308,7 @@ DeploymentDrillResult DeploymentDrill::State::collectResult() const
     if (m_options.promises.empty() && !isSelfMonitoringKnown(input.source.deployment))
         notTried.push_back(I18n::tr(
             "Whether somebody learns of a failure, because not all rules were read, or not all monitors understood."));
-    notTried.insert(notTried.end(), input.untestedNotes.begin(), input.untestedNotes.end());
+    notTried.append_range(input.untestedNotes);
     for (std::size_t i = 0; isFinished && i < out.report.findings.size(); ++i)
         if (!out.report.findings[i].isUnavoidable() && out.causeOf(i) == nullptr)
             appendIfAbsent(notTried, I18n::tr("The drill ended before it had looked for all causes."));

@@ -30,7 +30,7 @@ bool isConfirmedByCheck(
             return server != input.serverNameByNode.end() && std::ranges::contains(finding.servers, server->second);
         };
         return finding.servers.empty() || std::ranges::any_of(cause.explanation.subjects, namesServer) ||
-            std::ranges::count(cause.locations, finding.location, &QuotedLocation::location) > 0;
+            std::ranges::contains(cause.locations, finding.location, &QuotedLocation::location);
     };
     return std::ranges::any_of(checkFindings, [&](const lint::CheckFinding& finding) {
         const bool hasRule = finding.rule == explain::canonicalCauseName(cause.keyword) ||
@@ -194,7 +194,7 @@ std::vector<DrillDoubt> findDoubts(const deploy::Deployment& deployment, const s
 
 DrillDoubt makeMockRulesDoubt(const deploy::Deployment& deployment)
 {
-    const bool hasChartRules = std::ranges::count(deployment.gaps, "defaultRules", &deploy::Gap::key) > 0;
+    const bool hasChartRules = std::ranges::contains(deployment.gaps, "defaultRules", &deploy::Gap::key);
     return {.text = I18n::tr("No alerting rule was read that the drill can fire. It uses a mock alert for each route."),
         .promises = promisesAffectedBy(AlertingImpact::Delivery),
         .missingInput = hasChartRules ? I18n::tr("the rules of the chart, which --render reads")
@@ -207,7 +207,7 @@ void applyDoubts(
     drill::DrillReport& report = result.report;
     if (report.rows.empty())
         return;
-    report.doubts.insert(report.doubts.end(), input.doubts.begin(), input.doubts.end());
+    report.doubts.append_range(input.doubts);
     addUnshownErrors(input, checkFindings, report);
     addUntriedFindings(input, checkFindings, report);
     if (report.doubts.empty())

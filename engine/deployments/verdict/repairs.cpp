@@ -124,12 +124,11 @@ void addPeers(const FindingContext& context, RootCause& cause)
             addEdit(cause,
                 context.view.files().replace(anchorFlag.value.location, anchorFlag.name + ":",
                     "cluster.peer: [" + joined(peers, ", ", yaml::quoteScalar) + "]" +
-                        (context.view.files().lineAt(anchorFlag.value.location).find('{') == std::string_view::npos
-                                ? "\n" +
+                        (!context.view.files().lineAt(anchorFlag.value.location).contains('{') ? "\n" +
                                     std::string(
                                         static_cast<std::size_t>(std::max(anchorFlag.value.location.column, 1) - 1),
                                         ' ')
-                                : ", ") +
+                                                                                               : ", ") +
                         anchorFlag.name + ":"));
         for (const std::string& peer : context.input.lab ? std::set<std::string>() : peers)
             addEdit(cause,

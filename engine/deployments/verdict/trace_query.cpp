@@ -36,7 +36,7 @@ const std::map<std::string_view, EventScope>& scopeByEventKind()
 bool isAboutFindingAlert(const drill::Scenario& scenario, const drill::DrillFinding& finding, const Event& event)
 {
     const std::string name = field::alertName(event), labels = field::labels(event);
-    const auto hasLabel = [&](const std::string& label) { return labels.find(label) != std::string::npos; };
+    const auto hasLabel = [&](const std::string& label) { return labels.contains(label); };
     const bool isTest = hasLabel(std::string(drill::testLabel) + "=");
     if (finding.promise == drill::DrillPromise::Noticed)
         return !isTest &&

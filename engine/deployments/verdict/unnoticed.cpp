@@ -99,7 +99,7 @@ const lint::CheckFinding* findNearlyMatchingRule(const FindingContext& context, 
 {
     const auto found = std::ranges::find_if(context.checkFindings, [&](const lint::CheckFinding& finding) {
         return finding.rule == lint::seriesNotScraped.id &&
-            context.view.files().lineAt(finding.location).find(metric) != std::string_view::npos;
+            context.view.files().lineAt(finding.location).contains(metric);
     });
     return found == context.checkFindings.end() ? nullptr : &*found;
 }

@@ -35,7 +35,7 @@ Result<std::string> parseNumberVote(const PollQuestion& question, const std::str
     const auto value = goParseFloat(number);
     const bool hasRange = question.min < question.max;
     if (value && (!hasRange || (*value >= question.min && *value <= question.max)) &&
-        (!question.isWholeNumber || number.find('.') == std::string::npos))
+        (!question.isWholeNumber || !number.contains('.')))
         return number;
     if (!hasRange)
         return fail(ErrorKind::InvalidInput, I18n::tr("Enter a number."));
@@ -69,7 +69,7 @@ std::string normalizeVotedNumber(std::string text)
     if (text.size() > lengthMax || text.find_first_not_of("0123456789.") != std::string::npos ||
         text.find_first_not_of('.') == std::string::npos || std::ranges::count(text, '.') > 1)
         return {};
-    if (text.find('.') != std::string::npos) {
+    if (text.contains('.')) {
         text.erase(text.find_last_not_of('0') + 1);
         if (text.ends_with('.'))
             text.pop_back();

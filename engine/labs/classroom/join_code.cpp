@@ -108,7 +108,7 @@ Result<Endpoint> parseClassAddress(std::string_view input)
     };
     if (std::ranges::any_of(input, isInvalidInHost))
         return fail(ErrorKind::InvalidInput, "this is neither an address nor a code");
-    if (input.find(':') == std::string_view::npos)
+    if (!input.contains(':'))
         return Endpoint{.host = std::string(input), .port = defaultClassPort};
     const auto parts = splitHostPort(input);
     HALAB_TRY(parts);

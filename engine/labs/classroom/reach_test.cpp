@@ -31,8 +31,7 @@ Result<std::unique_ptr<ReachabilityTest>> ReachabilityTest::open(
         responder.send(page);
         const auto interfaces = host.network().interfaces();
         const auto& from = request.peer.ip;
-        arrived(from,
-            !from.isLoopback() && std::ranges::find(interfaces, from, &InterfaceAddress::address) == interfaces.end());
+        arrived(from, !from.isLoopback() && !std::ranges::contains(interfaces, from, &InterfaceAddress::address));
     };
     const http::Limits limits{.headerBytesMax = 16 * 1024,
         .bodyBytesMax = 0,

@@ -72,8 +72,8 @@ bool dependsOnOneExporter(const AlertSource& source, const ServerInventory::Targ
     static constexpr auto localPrefixes =
         std::to_array<std::string_view>({"up", "scrape", "node", "container", "machine", "process", "go", "windows"});
     return !target.machine.empty() && target.server.empty() &&
-        !std::ranges::contains(localPrefixes, metric.substr(0, metric.find('_'))) &&
-        metric.find(':') == std::string::npos && source.rule->expr.find("absent") == std::string::npos &&
+        !std::ranges::contains(localPrefixes, metric.substr(0, metric.find('_'))) && !metric.contains(':') &&
+        !source.rule->expr.contains("absent") &&
         std::ranges::all_of(source.server->targets, [&](const ServerInventory::Target& other) {
             return other.job != target.job || other.machine == target.machine;
         });
@@ -216,7 +216,7 @@ void addRouteLabelSets(const alertmanager::Route& route, model::Labels labels,
     for (const model::Matcher& matcher : route.matchers())
         if (matcher.type() == model::Matcher::Type::Equal && !knownNames.contains(matcher.name()))
             labels.set(matcher.name(), matcher.value());
-    if (out.size() < labelSetsMax && std::ranges::find(out, labels) == out.end())
+    if (out.size() < labelSetsMax && !std::ranges::contains(out, labels))
         out.push_back(labels);
     for (const auto& child : route.children())
         addRouteLabelSets(*child, labels, knownNames, out);

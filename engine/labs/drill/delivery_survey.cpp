@@ -46,7 +46,7 @@ std::vector<DeliveryProbe> groupIntoProbes(const std::vector<AlertPath>& paths)
     for (const AlertPath& path : paths) {
         std::string title =
             path.isHeartbeat ? path.alertName : std::string(path.sources.front().rule->labels.get("severity"));
-        if (title.empty() || title.find("{{") != std::string::npos)
+        if (title.empty() || title.contains("{{"))
             title = title.empty() ? I18n::tr("no severity") : I18n::tr("any severity");
         title += path.assumedLabels.empty() ? "" : path.assumedLabels.toString();
         const auto [index, isNew] = indexByKey.try_emplace(title + path.key, out.size());

@@ -347,6 +347,7 @@ void Drill::State::playRemaining(const std::function<void()>& progress, const st
     assert(evaluator && !player && nextTrial <= trials.size());
     std::vector<PlannedRun> batch(trials.begin() + static_cast<std::ptrdiff_t>(nextTrial), trials.end());
     std::vector<std::size_t> order(batch.size());
+    // NOLINTNEXTLINE(modernize-use-ranges): the web build lacks std::ranges::iota
     std::iota(order.begin(), order.end(), std::size_t{0});
     std::ranges::stable_sort(order, {}, [&](std::size_t i) { return batch[i].run.failureStart; });
     std::vector<Duration> branchTimes;

@@ -31,7 +31,7 @@ Exemptions::Exemptions(
 
 bool Exemptions::hasFailure(DrillFailure::Kind kind) const
 {
-    return std::ranges::find(m_run.failures, kind, &DrillFailure::kind) != m_run.failures.end();
+    return std::ranges::contains(m_run.failures, kind, &DrillFailure::kind);
 }
 
 /// Returns true if the run switches off a machine that hosts all Prometheus servers and Alertmanagers. Returns false if

@@ -32,7 +32,7 @@ std::set<lab::NodeKind> findFailedNodeKinds(const DrillCluster& cluster, const s
     for (const auto& [first, second] : effects.cutLinks)
         nodes.insert(nodes.end(), {first, second});
     for (const DrillFailure& failure : failures)
-        nodes.insert(nodes.end(), failure.names.begin(), failure.names.end());
+        nodes.append_range(failure.names);
     std::set<lab::NodeKind> out;
     for (const std::string& name : nodes)
         if (const lab::NodeSpec* node = nodeNamed(cluster, name))

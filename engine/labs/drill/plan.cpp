@@ -43,7 +43,7 @@ DrillNodeNames findUsedBalancers(const DrillCluster& cluster)
     DrillNodeNames out = nodesOf(cluster, lab::NodeKind::Balancer);
     const auto links = out.empty() ? std::vector<lab::LinkView>() : lab::wiringOf(cluster.nodes);
     std::erase_if(out, [&](const std::string& node) {
-        return !nodeNamed(cluster, node)->plays.empty() || std::ranges::count(links, node, &lab::LinkView::to) == 0;
+        return !nodeNamed(cluster, node)->plays.empty() || !std::ranges::contains(links, node, &lab::LinkView::to);
     });
     return out;
 }
@@ -158,7 +158,7 @@ void nameUntriedParts(const Scenario& scenario, const PromiseEvaluator& evaluato
         if (!node.start || !node.plays.empty() || node.isInvented || failedNodes.contains(node.name))
             continue;
         untried.push_back(node.name);
-        if (node.kind == lab::NodeKind::Target && std::ranges::count(links, node.name, &lab::LinkView::to) == 0)
+        if (node.kind == lab::NodeKind::Target && !std::ranges::contains(links, node.name, &lab::LinkView::to))
             unscraped.push_back(node.name);
     }
     for (const lab::MachineSpec& machine : cluster.site.machines)
@@ -197,7 +197,7 @@ std::vector<DrillFailure> listSingleFailures(const Scenario& scenario, const Pro
         addMachineOrZoneFailures(scenario.cluster, isZone, out, network);
     const DrillNodeNames receivers = evaluator.usedReceivers();
     addLinkFailures(scenario.cluster, receivers, network);
-    out.insert(out.end(), network.begin(), network.end());
+    out.append_range(network);
     for (const std::string& node : receivers) {
         for (const Duration delay : {shortReceiverDelay, longReceiverDelay})
             out.push_back({.kind = FailureKind::SlowReceiver, .names = {node}, .delay = delay});

@@ -73,7 +73,7 @@ private:
             for (const promql::VectorSelector* selector : promql::allSelectors(*expression))
                 addMatchers(selector->matchers);
         for (const auto& [name, text] : rule.labelTexts)
-            if (text.find("{{") != std::string::npos)
+            if (text.contains("{{"))
                 m_templates += text;
     }
 

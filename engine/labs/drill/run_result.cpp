@@ -135,7 +135,7 @@ void RunRecorder::onEvent(const Event& event)
         const std::string labels = field::labels(event);
         if (const auto index = findTestAlertIndex(labels))
             m_result.testFiringTimes[*index].try_emplace(event.node, at);
-        else if (labels.find(testLabel) == std::string::npos)
+        else if (!labels.contains(testLabel))
             m_result.lastFiredAt[field::alertName(event)] = at;
     } else if (event.kind == kind::silenceCreated) {
         m_result.silenceComments.push_back(field::comment(event));

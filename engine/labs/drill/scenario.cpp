@@ -74,7 +74,7 @@ void excludePaths(std::vector<AlertPath>& paths, const std::function<bool(const 
             kept.push_back(std::move(path));
         } else if (path.assumedLabels.empty() || !path.routes.empty()) {
             names.push_back(path.alertName);
-            names.insert(names.end(), path.equivalentRules.begin(), path.equivalentRules.end());
+            names.append_range(path.equivalentRules);
         }
     }
     paths = std::move(kept);
@@ -154,7 +154,7 @@ std::vector<TestRule> addTestAlerts(const std::vector<AlertPath>& paths, Scenari
         // Two test alerts in one group would wait for each other.
         const auto isTaken = [&](const std::string& group) { return std::ranges::contains(usedGroups, group); };
         if (!path.sharedGroupKeys.empty() && std::ranges::none_of(path.sharedGroupKeys, isTaken)) {
-            usedGroups.insert(usedGroups.end(), path.sharedGroupKeys.begin(), path.sharedGroupKeys.end());
+            usedGroups.append_range(path.sharedGroupKeys);
             addTestAlert(path, Part::SharedGroup, at + lateAlertOffset, scenario, out);
         }
     }
@@ -170,7 +170,7 @@ void addLongHoldAlerts(const std::vector<AlertPath>& rulePaths, const std::vecto
     const AlertPath *reset = nullptr, *restored = nullptr;
     for (const AlertPath& path : rulePaths) {
         const Duration hold = path.holdDuration();
-        if (hold <= holdDurationMax || path.isHeartbeat || std::ranges::count(tested, path.key, &AlertPath::key) == 0)
+        if (hold <= holdDurationMax || path.isHeartbeat || !std::ranges::contains(tested, path.key, &AlertPath::key))
             continue;
         scenario.shortensHold = true;
         if (hold < restoredHoldMin && (reset == nullptr || hold > reset->holdDuration()))
@@ -206,7 +206,7 @@ std::vector<std::string> findJobsWithoutTargets(const ServerInventory& servers)
                 appendUnique(scraped, target.server);
         for (const prometheus::ScrapeConfig& job : server.config.scrapeConfigs)
             if (job.staticConfigs.empty() &&
-                std::ranges::count(server.targets, job.jobName, &ServerInventory::Target::job) == 0)
+                !std::ranges::contains(server.targets, job.jobName, &ServerInventory::Target::job))
                 appendUnique(out, job.jobName);
     }
     if (scraped.size() == servers.prometheus.size() + servers.alertmanagers.size())
@@ -232,7 +232,7 @@ void addScenarioAssumptions(const std::vector<AlertPath>& paths, Scenario& scena
     std::vector<std::string> copied, equivalent, shortened, targetless, labels;
     for (const AlertPath& path : paths) {
         copied.push_back(path.alertName);
-        equivalent.insert(equivalent.end(), path.equivalentRules.begin(), path.equivalentRules.end());
+        equivalent.append_range(path.equivalentRules);
         if (holdReduction(path) > Duration{})
             shortened.push_back(path.alertName);
         if (path.sources.front().target == nullptr)

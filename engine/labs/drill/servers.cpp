@@ -114,7 +114,7 @@ bool readTargets(
                                         .address = url.host + ":" + std::to_string(url.portOrDefault()),
                                         .path = url.path,
                                         .declaredExporter = entry["discoveredLabels"][deploy::exporterLabel].text(),
-                                        .isProbe = entry["scrapeUrl"].text().find("target=") != std::string::npos},
+                                        .isProbe = entry["scrapeUrl"].text().contains("target=")},
                 [&](std::string_view /*address*/) { return serverProgram; }));
         areScraped = areScraped && entry["health"].text() != "unknown";
     }

@@ -88,7 +88,7 @@ void addCausesToStory(const Scenario& scenario, DrillFinding& finding)
         {.at = alert.startsAt, .text = formatText(I18n::tr("the condition of %1 becomes true"), {alert.name})});
     const std::string comment = R"("comment":")" + std::to_string(*finding.alertIndex) + '"';
     for (const ScheduledAction& action : scheduleActions(scenario, run))
-        if (action.silenceJson.find(comment) != std::string::npos)
+        if (action.silenceJson.contains(comment))
             finding.story.push_back({.at = action.at,
                 .text = formatText(I18n::tr("%1 is silenced at %2"), {alert.name, action.command.node})});
 }

@@ -165,7 +165,7 @@ std::vector<std::string> describeCaveats(const DrillReport& report, std::size_t 
     if (report.doubts.size() > doubtsMax)
         out.push_back(I18n::tr("%n more thing is not judged.|%n more things are not judged.", nullptr,
             static_cast<int>(report.doubts.size() - doubtsMax)));
-    out.insert(out.end(), report.caveats.begin(), report.caveats.end());
+    out.append_range(report.caveats);
     return out;
 }
 

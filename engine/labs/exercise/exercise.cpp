@@ -12,7 +12,7 @@ namespace halab::lab {
 bool isRole(std::string_view name)
 {
     static constexpr std::array<std::string_view, 5> roles{"stopped", "survivor", "sender", "not-sender", "any"};
-    return canNameNode(name) || std::find(roles.begin(), roles.end(), name) != roles.end();
+    return canNameNode(name) || std::ranges::contains(roles, name);
 }
 
 bool canNameNode(std::string_view role)
@@ -49,7 +49,7 @@ Site Site::completedBy(const std::vector<NodeSpec>& nodes) const
         if (!node.machine.empty() && !out.machine(node.machine))
             out.machines.push_back({.name = node.machine});
     for (const MachineSpec& machineSpec : out.machines)
-        if (!machineSpec.zone.empty() && std::ranges::find(out.zones, machineSpec.zone) == out.zones.end())
+        if (!machineSpec.zone.empty() && !std::ranges::contains(out.zones, machineSpec.zone))
             out.zones.push_back(machineSpec.zone);
     return out;
 }
@@ -106,7 +106,7 @@ std::string Exercise::variable(const std::string& name, std::uint64_t seed) cons
 
 bool runsOn(const std::vector<std::string>& runtimes, const std::string& runtime)
 {
-    const auto has = [&](std::string_view name) { return std::ranges::find(runtimes, name) != runtimes.end(); };
+    const auto has = [&](std::string_view name) { return std::ranges::contains(runtimes, name); };
     return has(runtime) || (runtime == "binaries" && has("loopback"));
 }
 

@@ -43,8 +43,8 @@ void LabFiles::allowFolder(const std::string& folder)
 
 bool LabFiles::isInAllowedFolder(const std::string& path) const
 {
-    return std::any_of(m_allowedFolders.begin(), m_allowedFolders.end(),
-        [&](const std::string& folder) { return path.starts_with(folder + "/"); });
+    return std::ranges::any_of(
+        m_allowedFolders, [&](const std::string& folder) { return path.starts_with(folder + "/"); });
 }
 
 Status LabFiles::checkTypeAndSize(const RealFile& file)

@@ -112,7 +112,7 @@ std::string MultipartJsonWriter::add(const DiagnosisReport& report, const LogPar
         writeStory(storyWriter, story);
         text += (std::exchange(m_hasStory, true) ? "," : "") + storyWriter.take();
     }
-    m_problems.insert(m_problems.end(), report.problems.begin(), report.problems.end());
+    m_problems.append_range(report.problems);
     m_parts.push_back(part);
     if (part.number < part.count)
         return text;

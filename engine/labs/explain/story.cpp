@@ -20,6 +20,7 @@
 #include <set>
 #include <tuple>
 #include <utility>
+#include <ranges>
 
 namespace halab::explain {
 
@@ -245,7 +246,7 @@ std::optional<std::size_t> NotificationStory::findExplanationAt(Time received) c
     const auto distance = [&](const StoryNotification& notification) {
         return std::chrono::abs(notification.at - received);
     };
-    const auto nearest = std::min_element(notifications.rbegin(), notifications.rend(),
+    const auto nearest = std::ranges::min_element(std::views::reverse(notifications),
         [&](const StoryNotification& a, const StoryNotification& b) { return distance(a) < distance(b); });
     const auto requested = static_cast<std::size_t>(notifications.rend() - nearest) - 1;
     auto first = requested;

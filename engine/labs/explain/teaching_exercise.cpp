@@ -51,7 +51,7 @@ const TeachingExercise* findTeachingExercise(std::string_view findingId)
     const std::string_view name = canonicalCauseName(findingId);
     const auto exercises = teachingExercises();
     const auto found = std::ranges::find_if(exercises, [name](const TeachingExercise& exercise) {
-        return std::ranges::count(splitAt(exercise.findingIds, ' '), name) > 0;
+        return std::ranges::contains(splitAt(exercise.findingIds, ' '), name);
     });
     return found == exercises.end() ? nullptr : &*found;
 }

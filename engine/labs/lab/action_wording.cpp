@@ -150,7 +150,7 @@ template <class Replace> void replaceActionVariables(std::string& argument, cons
 bool drawsCharts(const Exercise& exercise)
 {
     return std::ranges::any_of(exercise.steps, [](const Step& step) {
-        return !step.charts.empty() || std::ranges::count(findTextActions(step.text), "plot", &TextAction::verb) > 0;
+        return !step.charts.empty() || std::ranges::contains(findTextActions(step.text), "plot", &TextAction::verb);
     });
 }
 
@@ -266,7 +266,7 @@ std::string terminalInstruction(const TextAction& action)
 bool isAtSentenceStart(std::string_view text)
 {
     const auto last = text.find_last_not_of(' ');
-    return last == std::string_view::npos || std::string_view(".?!\n-").find(text[last]) != std::string_view::npos;
+    return last == std::string_view::npos || std::string_view(".?!\n-").contains(text[last]);
 }
 
 /// Lowers the first letter if it is one of ASCII or Latin-1, such as the Ö of "Öffne".

@@ -45,7 +45,7 @@ struct AlertEvaluator {
     {
         relabellings.assign(entries.size(), global);
         for (std::size_t i = 0; i < entries.size(); ++i)
-            relabellings[i].insert(relabellings[i].end(), (entries[i].*own).begin(), (entries[i].*own).end());
+            relabellings[i].append_range((entries[i].*own));
     }
 
     /// Returns true if a selector for `metric` may find series that a rule has written, whose labels are not a

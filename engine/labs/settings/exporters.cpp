@@ -59,9 +59,6 @@ TargetProgram identifyProgram(const ScrapedEndpoint& endpoint, const ServerLooku
     return out;
 }
 
-bool isJobNamedAfter(std::string_view job, const KnownExporter& exporter)
-{
-    return job.find(exporter.id) != std::string_view::npos;
-}
+bool isJobNamedAfter(std::string_view job, const KnownExporter& exporter) { return job.contains(exporter.id); }
 
 } // namespace halab::deploy

@@ -30,8 +30,7 @@ bool isLibraryMetric(const std::string& metric)
 /// Returns true if `job` is named like the metric's exporter, as "node" is for node_load1.
 bool isJobNamedAfterMetric(const std::string& job, const std::string& metric, const KnownExporter* owner)
 {
-    return job.find(metric.substr(0, metric.find('_'))) != std::string::npos ||
-        (owner != nullptr && isJobNamedAfter(job, *owner));
+    return job.contains(metric.substr(0, metric.find('_'))) || (owner != nullptr && isJobNamedAfter(job, *owner));
 }
 
 /// `owner` is the known exporter of the condition's metric, or nullptr.

@@ -79,7 +79,7 @@ std::optional<std::string> relabelledExporterAddress(const yaml::Node& job)
         const bool isForSomeTargets = rule.find("source_labels") != nullptr && rule.find("regex") != nullptr &&
             memberText(&rule, "regex").find_first_of("*+") == std::string::npos;
         if (address && !isForSomeTargets && memberText(&rule, "target_label") == "__address__" &&
-            address->scalar.find('$') == std::string::npos)
+            !address->scalar.contains('$'))
             return address->scalar;
     }
     return std::nullopt;
@@ -137,7 +137,7 @@ void readGlobal(const yaml::Node* global, const std::string& file, PrometheusSet
         return;
     for (const auto& [key, value] : labels->members) {
         // Prometheus expands ${NAME} itself, so it is not an external template.
-        const bool isKnown = value.scalar.find("{{") == std::string::npos;
+        const bool isKnown = !value.scalar.contains("{{");
         setup.externalLabels[key.scalar] = {
             .value = value.scalar, .location = locationOf(value, file), .known = isKnown};
     }
@@ -208,7 +208,7 @@ void addJobs(const yaml::Node& root, const std::string& file, PrometheusSetup& s
         if (const auto* path = memberOf(&node, "metrics_path"))
             job.metricsPath = path->scalar;
         if (!itemsOf(memberOf(&node, "relabel_configs")).empty() || isTemplate(job.metricsPath) ||
-            job.canonicalSettings.find("__metrics_path__") != std::string::npos)
+            job.canonicalSettings.contains("__metrics_path__"))
             job.metricsPath.clear();
         job.isSharded = usesHashMod(node);
         job.location = locationOf(node, file);
@@ -227,7 +227,7 @@ std::vector<std::string> ScrapeJob::staticAddresses() const
 {
     std::vector<std::string> out;
     for (const StaticGroup& group : staticGroups)
-        out.insert(out.end(), group.addresses.begin(), group.addresses.end());
+        out.append_range(group.addresses);
     return out;
 }
 

@@ -24,9 +24,6 @@ std::optional<Duration> durationOf(const yaml::Node* node)
     return duration ? std::optional(*duration) : std::nullopt;
 }
 
-bool isTemplate(std::string_view text)
-{
-    return text.find("{{") != std::string_view::npos || text.find("${") != std::string_view::npos;
-}
+bool isTemplate(std::string_view text) { return text.contains("{{") || text.contains("${"); }
 
 } // namespace halab::deploy

@@ -20,7 +20,7 @@ std::string formatLabClock(Duration at) { return formatClock(at, {.decimals = 1}
 std::string formatJournalValue(const json::Value& value)
 {
     if (const auto* text = value.string())
-        return text->find('\n') == std::string::npos ? *text : joined(splitAt("\n" + *text, '\n'), "\n        ");
+        return !text->contains('\n') ? *text : joined(splitAt("\n" + *text, '\n'), "\n        ");
     if (const auto* list = value.array())
         return joined(*list, " ", formatJournalValue);
     if (const auto* members = value.object())
@@ -42,8 +42,7 @@ std::string formatJournalEntry(const json::Value& entry)
     for (const auto& [name, value] : *entry.object()) {
         if (name == "skew" || name == "since" || name == "lasts" || name == "every")
             out += "  " + name + "=" + formatDuration(toDuration(value));
-        else if (std::string_view(" at step event do fault method timeout ").find(" " + name + " ") ==
-            std::string::npos)
+        else if (!std::string_view(" at step event do fault method timeout ").contains(" " + name + " "))
             out += "  " + name + "=" + formatJournalValue(value);
     }
     return out + "\n";

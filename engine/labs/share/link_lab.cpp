@@ -66,7 +66,7 @@ Result<std::string> writeLinkLab(const lab::RecordedLab& lab, const std::string&
 
 bool isFromLink(const lab::SessionOptions& options)
 {
-    return options.labFolder.find(linkFolderMarker + std::string("/labs/")) != std::string::npos;
+    return options.labFolder.contains(linkFolderMarker + std::string("/labs/"));
 }
 
 ShareLink makeStepDraft(const lab::RecordedLab& lab, std::uint64_t seed, const std::string& stepId)

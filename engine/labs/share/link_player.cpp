@@ -179,7 +179,7 @@ Result<LinkReplayResult> LinkPlayer::makeResult()
         .journal = m_session->journal(),
         .position = m_session->position(),
         .traceDigest = m_session->world().trace().digest(),
-        .hasLinkedStep = std::ranges::count(m_session->exercise().steps, m_link.stepId, &lab::Step::id) > 0};
+        .hasLinkedStep = std::ranges::contains(m_session->exercise().steps, m_link.stepId, &lab::Step::id)};
     if (m_link.kind != ShareLinkKind::Finding)
         return out;
     auto recording = m_session->recording({});

@@ -72,7 +72,7 @@ std::vector<std::string> findLinkCandidates(std::string_view input)
     constexpr std::size_t candidatesMax = 8;
     constexpr int encodingsMax = 3; // Mail scanners nest the URL in the query of their own URL.
     std::string text(input.substr(0, inputLengthMax));
-    std::erase_if(text, [](char c) { return c == '>' || asciiSpace.find(c) != std::string_view::npos; });
+    std::erase_if(text, [](char c) { return c == '>' || asciiSpace.contains(c); });
     for (int i = 0; i < encodingsMax; ++i)
         text = percentDecode(text);
     for (const char* hyphen : {"\u2010", "\u2011", "\u2013"}) // Word processors substitute these.

@@ -174,7 +174,7 @@ void AlertHistory::addGroupEvent(const Event& event)
         if (!state.phase || state.since > batch.flushedAt)
             continue; // the event is about an earlier state of the alert
         const auto& notified = event.kind == kind::decision ? m_notifications[group].fingerprints : listed;
-        advance(state, event, std::ranges::count(notified, fingerprint) > 0);
+        advance(state, event, std::ranges::contains(notified, fingerprint));
         append(alert->second, state, event.at);
     }
 }

@@ -36,7 +36,7 @@ std::string alertTitle(const Event& event)
                 {std::to_string(field::firing(event)), std::to_string(field::resolved(event))}));
     if (alerts > 1)
         return alertTitle(name, I18n::tr("%n alert|%n alerts", nullptr, int(alerts)));
-    return alertTitle(name, instance.find(", ") == std::string::npos ? instance : std::string());
+    return alertTitle(name, !instance.contains(", ") ? instance : std::string());
 }
 
 } // namespace halab::tracking

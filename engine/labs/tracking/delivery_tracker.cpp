@@ -33,7 +33,7 @@ bool isPipelineEvent(std::string_view kind)
     static constexpr std::array<std::string_view, 8> kinds{kind::groupCreated, kind::groupFlush, kind::notifyWait,
         kind::notificationSend, kind::notificationRequest, kind::notificationSent, kind::notificationFailed,
         kind::decision};
-    return std::ranges::find(kinds, kind) != kinds.end();
+    return std::ranges::contains(kinds, kind);
 }
 
 /// Returns true if `event` means that the notification log was written to disk. Alertmanager does that at each

@@ -310,7 +310,7 @@ std::vector<GossipSpread> GossipHistory::spreads(Time moment) const
         } else if (!change->record.isLocal && latestByKey.contains(change->key)) {
             auto& spread = out[latestByKey[change->key]];
             const bool joinedLater = lastStart(m_members.at(*node), change->at).at > spread.createdAt();
-            if (std::ranges::count(spread.receipts, *node, &GossipSpread::Receipt::node) == 0)
+            if (!std::ranges::contains(spread.receipts, *node, &GossipSpread::Receipt::node))
                 spread.receipts.push_back({*node, change->at, event, joinedLater});
         }
     }

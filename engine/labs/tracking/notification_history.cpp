@@ -21,7 +21,7 @@ template <class... EventFields> std::size_t hashEventFields(const Event& event, 
 /// Returns true if `item` is in a list of the form "a, b, c".
 bool isListed(const std::string& list, const std::string& item)
 {
-    return (", " + list + ", ").find(", " + item + ", ") != std::string::npos;
+    return (", " + list + ", ").contains(", " + item + ", ");
 }
 
 } // namespace
@@ -150,7 +150,7 @@ void NotificationHistory::compareWithPrevious(Entry& entry, const Entries& earli
     const auto isRelated = [&](const Entry& other) {
         return other.groupHash == entry.groupHash || other.alertsHash == entry.alertsHash;
     };
-    const auto previous = std::find_if(earlier.rbegin(), earlier.rend(), isRelated);
+    const auto previous = std::ranges::find_if(std::views::reverse(earlier), isRelated);
     if (previous == earlier.rend())
         return;
     if (previous->notification.saysResolved != notification.saysResolved && !isZero(entry.flushedAt) &&
@@ -178,7 +178,7 @@ const ClassifiedNotification* NotificationHistory::onNotificationSent(const Even
         return nullptr;
     const auto group = hashEventFields(event, field::group);
     auto& entries = known->second;
-    const auto sent = std::find_if(entries.rbegin(), entries.rend(),
+    const auto sent = std::ranges::find_if(std::views::reverse(entries),
         [&](const Entry& entry) { return entry.groupHash == group && entry.notification.sender == event.node; });
     if (sent == entries.rend() || sent->hasReason)
         return nullptr;
@@ -211,8 +211,7 @@ void NotificationHistory::onGroupEvent(const Event& event)
         return;
     // Without send_resolved, the next outage brings the same notification again. That is no duplicate.
     for (auto& [receiver, entries] : m_entries) {
-        const auto newest = std::find_if(
-            entries.rbegin(), entries.rend(), [&](const Entry& entry) { return entry.groupHash == key.second; });
+        const auto newest = std::ranges::find_if(std::views::reverse(entries), [&](const Entry& entry) { return entry.groupHash == key.second; });
         if (newest != entries.rend())
             newest->hasEnded = !newest->notification.saysResolved;
     }

@@ -73,7 +73,7 @@ private:
     }
     template <class Entry> bool covers(const Entry* entry, bool asResolved) const
     {
-        return entry && std::ranges::count(asResolved ? entry->resolved : entry->firing, m_hash) > 0;
+        return entry && std::ranges::contains(asResolved ? entry->resolved : entry->firing, m_hash);
     }
 
     /// Returns the part of the status that does not depend on a route.

@@ -5,6 +5,7 @@
 
 #include <algorithm>
 #include <array>
+#include <ranges>
 
 namespace halab::alertmanager {
 
@@ -186,8 +187,7 @@ const Traits& releaseFor(std::string_view like)
 
 const Traits& newestVerifiedRelease()
 {
-    return *std::find_if(
-        allReleases.rbegin(), allReleases.rend(), [](const Traits& release) { return release.isVerified; });
+    return *std::ranges::find_if(std::views::reverse(allReleases), [](const Traits& release) { return release.isVerified; });
 }
 
 bool isFutureReleaseNumber(int number) { return number > newestRelease().minor; }

@@ -47,7 +47,7 @@ Status Parser::readBraces(Lexer& lexer, LabelViews& labels, bool isExemplar)
                 return lexer.fault("metric name already set");
             m_isNamed = true;
             m_name = stripDelimiters(name);
-            m_hasEscapes = m_hasEscapes || m_name.find('\\') != std::string_view::npos;
+            m_hasEscapes = m_hasEscapes || m_name.contains('\\');
             labels.emplace_back(model::metricNameLabel, m_name);
         } else {
             if (token != Token::Equal)

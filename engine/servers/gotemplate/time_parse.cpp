@@ -174,7 +174,7 @@ private:
         const bool isWest = accept("-");
         if (!isWest && !accept("+"))
             return false;
-        const bool hasColons = form.find(':') != std::string_view::npos;
+        const bool hasColons = form.contains(':');
         const auto parts = hasColons ? form.size() / 3 : form.size() / 2;
         int unit = 3600;
         for (std::size_t i = 0; i < parts; ++i, unit /= 60) {

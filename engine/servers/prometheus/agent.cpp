@@ -76,8 +76,7 @@ std::optional<http::Response> agentModeResponse(std::string_view path)
         return http::plainTextResponse(200, "Prometheus Agent is Healthy.\n");
     if (path == "/federate")
         return http::plainTextResponse(500, "unsupported operation with WAL-only storage\n");
-    if (!path.starts_with(apiPrefix) ||
-        std::ranges::find(agentApiPaths, path.substr(apiPrefix.size())) != agentApiPaths.end())
+    if (!path.starts_with(apiPrefix) || std::ranges::contains(agentApiPaths, path.substr(apiPrefix.size())))
         return std::nullopt;
     return http::Response{.status = 422,
         .headers = {{"Content-Type", "application/json"}},

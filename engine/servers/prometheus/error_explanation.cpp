@@ -63,8 +63,8 @@ constexpr std::array errorExplanations{
 
 std::string_view explainRequestError(std::string_view error)
 {
-    const auto* found = std::ranges::find_if(errorExplanations,
-        [error](const ErrorExplanation& entry) { return error.find(entry.errorSubstring) != std::string_view::npos; });
+    const auto* found = std::ranges::find_if(
+        errorExplanations, [error](const ErrorExplanation& entry) { return error.contains(entry.errorSubstring); });
     return found == errorExplanations.end() ? std::string_view{} : found->explanation;
 }
 

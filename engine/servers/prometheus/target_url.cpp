@@ -48,7 +48,7 @@ TargetUrl makeTargetUrl(
     const auto port = portSuffix(address);
     const auto host = port.empty() ? address : address.substr(0, address.size() - port.size() - 1);
     // Go treats everything before the last colon as the host, even if that is invalid: "127.0.0.1:9100:9200".
-    const bool hasColons = !host.starts_with('[') && host.find(':') != std::string_view::npos && !port.empty();
+    const bool hasColons = !host.starts_with('[') && host.contains(':') && !port.empty();
     std::string name(host);
     if (hasColons)
         std::erase(name, ':');

@@ -128,7 +128,7 @@ private:
     bool isAnyLinkCut() const
     {
         const auto& links = m_student->snapshot()->links;
-        return std::any_of(links.begin(), links.end(), [](const auto& link) { return link.cut; });
+        return std::ranges::any_of(links, [](const auto& link) { return link.cut; });
     }
 
     void openExercise(const char* lab, const char* firstStep)

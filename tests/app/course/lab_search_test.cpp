@@ -161,7 +161,7 @@ private Q_SLOTS:
         QCOMPARE(usual.at(3), "  C3  Challenge: get past a silence   7 min  not passed, 40 points");
         for (int columns = 10; columns <= 100; ++columns)
             for (const auto& line : formatLabTable(rows, {"Your next exercise: halab run 10"}, columns))
-                QVERIFY2(halab::displayWidth(line) <= columns && line.find('\033') == std::string::npos, line.c_str());
+                QVERIFY2(halab::displayWidth(line) <= columns && !line.contains('\033'), line.c_str());
     }
 
 private:

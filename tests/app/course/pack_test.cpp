@@ -194,7 +194,7 @@ private Q_SLOTS:
             QVERIFY(!(result.out + result.err).contains("hunter22"));
             const auto pack = parseCoursePack(embeddedPackJson("out"));
             QVERIFY(pack);
-            QCOMPARE(pack->labs.front().bundle->files().at("lab.yaml").find("hunter22") != std::string::npos, isMadeUp);
+            QCOMPARE(pack->labs.front().bundle->files().at("lab.yaml").contains("hunter22"), isMadeUp);
         }
     }
 

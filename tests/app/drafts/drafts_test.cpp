@@ -111,7 +111,7 @@ class DraftsTest : public QObject {
                 second.enter("draft restore", "is restored") && second.enter("save", "Saved to"),
             second.output().constData());
         const auto saved = makeMachineHost()->host().disk().read(folder.toStdString() + "/lab.yaml");
-        QVERIFY(saved.value().find("alertmanager-2") != std::string::npos && draftNames().isEmpty());
+        QVERIFY(saved.value().contains("alertmanager-2") && draftNames().isEmpty());
     }
 
     /// Leaves the class and the settings of release 1.6 behind, with one student and three phones.

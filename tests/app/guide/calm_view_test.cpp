@@ -135,9 +135,9 @@ class CalmViewTest : public QObject {
         QStringList out;
         const auto texts = allTextsOf(step);
         for (const auto& node : stage.calm->hiddenNodes)
-            if (texts.find(node) != std::string::npos)
+            if (texts.contains(node))
                 out << node.c_str();
-        if (texts.find("position ") != std::string::npos && !lab::isRevealed(stage.calm, Positions))
+        if (texts.contains("position ") && !lab::isRevealed(stage.calm, Positions))
             out << "positions";
         for (const auto& action : lab::findTextActions(texts)) {
             const bool namesPage = !action.arguments.empty() && action.verb != "play" && !lab::faultNamed(action.verb);

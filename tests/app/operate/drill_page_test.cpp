@@ -48,8 +48,8 @@ class DrillPageTest : public QObject {
         std::optional<bool> listsSecond;
         m_lab->window().controller().settings(
             QStringLiteral("prometheus-1"), this, [&](const lab::NodeSettings& settings) {
-                listsSecond = std::ranges::any_of(settings.files,
-                    [](const auto& file) { return file.text.find("alertmanager-2") != std::string::npos; });
+                listsSecond = std::ranges::any_of(
+                    settings.files, [](const auto& file) { return file.text.contains("alertmanager-2"); });
             });
         return m_student->waitFor([&] { return listsSecond.has_value(); }) && *listsSecond;
     }
@@ -185,8 +185,7 @@ private Q_SLOTS:
         QVERIFY(m_student->waitFor([&] { return isDrillPageShown() && report().runsDone > 1; }));
         QVERIFY(page().findChild<ElidedLabel*>(QStringLiteral("drillRuns"))->text().endsWith(QStringLiteral(" left")));
         const auto* prometheus = nodeNamed(page().lastUpdate().scenario->cluster, "prometheus-1");
-        QVERIFY(
-            prometheus->files.at("/etc/prometheus/prometheus.yml").find("scrape_interval: 30s") != std::string::npos);
+        QVERIFY(prometheus->files.at("/etc/prometheus/prometheus.yml").contains("scrape_interval: 30s"));
         m_lab->picture(QStringLiteral("drill-running"));
         m_student->click(find("drillStop"));
         QVERIFY(waitForDrillEnd() && !report().isComplete && !find("drillPairs"));

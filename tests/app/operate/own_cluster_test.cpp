@@ -39,7 +39,7 @@ class OwnClusterTest : public QObject {
     static bool hasNode(const Student& student, const char* node)
     {
         const auto snapshot = student.snapshot();
-        return snapshot && std::ranges::find(snapshot->nodes, node, &lab::NodeView::name) != snapshot->nodes.end();
+        return snapshot && std::ranges::contains(snapshot->nodes, node, &lab::NodeView::name);
     }
 
     static bool isRunning(const Student& student, const char* node)

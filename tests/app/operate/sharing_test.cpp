@@ -220,7 +220,7 @@ private Q_SLOTS:
         QVERIFY(find<QPlainTextEdit>("linkText")->toPlainText().contains("alertmanager-3"));
         const auto link = copyLinkAndClose();
         for (const auto& [path, text] : share::decodeLink(link.toStdString()).value_or(share::ShareLink()).files)
-            QVERIFY2(text.find("s3cr3t") == std::string::npos, path.c_str());
+            QVERIFY2(!text.contains("s3cr3t"), path.c_str());
 
         cleanup();
         init();

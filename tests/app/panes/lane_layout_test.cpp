@@ -149,7 +149,7 @@ private Q_SLOTS:
                 for (const auto& other : layout.items)
                     if (&other != &placed && other.line == placed.line)
                         error += overlapError(placed, other);
-                drawn.insert(drawn.end(), placed.items.begin(), placed.items.end());
+                drawn.append_range(placed.items);
             }
             for (const auto& row : lanes.rows)
                 for (const auto& item : row.items)

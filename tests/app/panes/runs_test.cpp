@@ -127,7 +127,7 @@ private:
     bool isPausedAtNotification()
     {
         auto& controller = m_lab->window().controller();
-        return controller.isPaused() && controller.pauseReason().text.find("notifies") != std::string::npos;
+        return controller.isPaused() && controller.pauseReason().text.contains("notifies");
     }
 
     bool isRestoredAt(Time moment)

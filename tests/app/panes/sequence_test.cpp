@@ -73,7 +73,7 @@ public:
     {
         Fields fields{{"group", Text("{}:{alertname=\"AppDown\"}")}, {"receiver", Text("web.hook")},
             {"integration", Text("webhook[0]")}};
-        fields.insert(fields.end(), extraFields.begin(), extraFields.end());
+        fields.append_range(extraFields);
         return fields;
     }
 

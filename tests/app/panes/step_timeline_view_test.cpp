@@ -81,7 +81,7 @@ private:
     {
         Fields fields{{"group", StoryText("{}:{job=\"prometheus\"}")}, {"receiver", StoryText("web.hook")},
             {"integration", StoryText("webhook[0]")}};
-        fields.insert(fields.end(), extraFields.begin(), extraFields.end());
+        fields.append_range(extraFields);
         return fields;
     }
 };

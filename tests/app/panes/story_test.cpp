@@ -122,7 +122,7 @@ private Q_SLOTS:
         std::vector<Event> trace;
         std::string texts;
         test::playLab(name, [&](const lab::Snapshot& snapshot, const std::vector<Event>& events) {
-            trace.insert(trace.end(), events.begin(), events.end());
+            trace.append_range(events);
             texts += snapshot.guide.finishText;
             for (const auto& step : snapshot.guide.steps)
                 for (const auto& check : step.checks) {

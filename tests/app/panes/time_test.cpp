@@ -36,8 +36,8 @@ private Q_SLOTS:
         createSilence(controller);
         QVERIFY(student.waitFor([&] { return controller.pauseReason().byLab; }));
         const auto isHeldMidway = [&] {
-            return std::any_of(inFlight.begin(), inFlight.end(),
-                [](const auto& m) { return isNewSilenceMessage(m) && m.progress == 0.5; });
+            return std::ranges::any_of(
+                inFlight, [](const auto& m) { return isNewSilenceMessage(m) && m.progress == 0.5; });
         };
         QVERIFY(student.waitFor(isHeldMidway));
         QVERIFY2(
@@ -58,8 +58,7 @@ private Q_SLOTS:
         connect(&controller, &LabController::snapshotChanged, this,
             [&] { hasArrived = activeSilenceCount(student, firstAlertmanager) == 1; });
         connect(&controller, &LabController::messagesMoved, this, [&](const auto& messages) {
-            cameTooEarly =
-                cameTooEarly || (hasArrived && std::any_of(messages.begin(), messages.end(), isNewSilenceMessage));
+            cameTooEarly = cameTooEarly || (hasArrived && std::ranges::any_of(messages, isNewSilenceMessage));
         });
         student.click(student.find(QStringLiteral("goOn")));
         QVERIFY2(student.waitFor([&] { return hasArrived; }), student.story());
@@ -177,7 +176,7 @@ private Q_SLOTS:
             }
         }
         const auto isSending = [&] {
-            return controller.isPaused() && controller.pauseReason().text.find("notifies webhook") != std::string::npos;
+            return controller.isPaused() && controller.pauseReason().text.contains("notifies webhook");
         };
         QVERIFY2(student.waitFor(isSending), student.story());
         replayLastMessageAndWait(controller);

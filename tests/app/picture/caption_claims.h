@@ -70,7 +70,7 @@ private:
     static QStringList findUnfilledTexts(const halab::lab::GuideView& guide)
     {
         std::vector<std::string> texts{guide.narration, guide.finishText};
-        texts.insert(texts.end(), guide.warnings.begin(), guide.warnings.end());
+        texts.append_range(guide.warnings);
         if (guide.currentStep >= 0) {
             const auto& step = guide.steps[std::size_t(guide.currentStep)];
             texts.insert(texts.end(), {step.title, step.text, step.retryInstructions});
@@ -176,8 +176,7 @@ private:
     bool hasNotified(const std::string& sender, const std::string& instance = {}) const
     {
         return m_session->runner().evidence().events().last(kind::notificationReceived, [&](const Event& event) {
-            return event.fieldText("from") == sender &&
-                event.fieldText("instances").find(instance) != std::string::npos;
+            return event.fieldText("from") == sender && event.fieldText("instances").contains(instance);
         }) != nullptr;
     }
 

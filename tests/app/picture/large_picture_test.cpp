@@ -180,7 +180,7 @@ std::string findLayoutProblem(const TopologyView& view)
                 return name + " covers " + other.first;
     }
     auto links = plan.links;
-    links.insert(links.end(), plan.missingLinks.begin(), plan.missingLinks.end());
+    links.append_range(plan.missingLinks);
     for (const auto& link : links)
         for (const auto& path : {routeLink(layout, link), linkPath(view.scene(), link, {})}) {
             const auto bounds = boundsOf(path).expanded(0.5);

@@ -256,7 +256,7 @@ private Q_SLOTS:
         const lab::Runner* runner = nullptr;
         std::vector<Event> earlyEvents;
         const auto onSnapshot = [&](const lab::Snapshot& snapshot, const std::vector<Event>& events) {
-            earlyEvents.insert(earlyEvents.end(), events.begin(), events.end());
+            earlyEvents.append_range(events);
             if (runner)
                 picture.observe(snapshot, std::exchange(earlyEvents, {}), *runner);
         };

@@ -254,7 +254,7 @@ private Q_SLOTS:
             qPrintable(package.problem));
         const auto sent = lab::LabBundle::fromBytes(package.bytes);
         QTEST(sent.has_value(), "isPossible");
-        QVERIFY(!sent || sent->files().at("am.yml").find("hunter2") == std::string::npos);
+        QVERIFY(!sent || !sent->files().at("am.yml").contains("hunter2"));
     }
 
     void rejectsOversizedLab()

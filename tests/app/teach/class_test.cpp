@@ -490,8 +490,7 @@ private Q_SLOTS:
         lab.window().teaching().studentSession()->join(
             classroom::parseClassAddress(desk.address().toString()).value(), "Anna");
         QVERIFY(student.reaches("create") && student.getsStepSolved());
-        QVERIFY(test::waitFor(
-            [&] { return classroom::formatResultsCsv(desk.roster()).find("silence-sync,1,") != std::string::npos; }));
+        QVERIFY(test::waitFor([&] { return classroom::formatResultsCsv(desk.roster()).contains("silence-sync,1,"); }));
         QCOMPARE(desk.roster().seats().at(1).progress.step, 0);
         QSettings().clear();
     }

@@ -402,7 +402,7 @@ private Q_SLOTS:
         for (const char* text : {">Sum of points<", ">=Ben<", ">Lose one Prometheus<", "<v>95</v>", "<v>285</v>"})
             QVERIFY2(results.contains(QLatin1String(text)), text);
         QCOMPARE(QString::fromStdString(parts.at("xl/worksheets/sheet2.xml")).count(QStringLiteral("<row ")), 4);
-        QVERIFY(parts.at("xl/worksheets/sheet3.xml").find("How many notifications") != std::string::npos);
+        QVERIFY(parts.at("xl/worksheets/sheet3.xml").contains("How many notifications"));
         QFile csvFile(folder.filePath(QStringLiteral("class.csv")));
         QVERIFY(csvFile.open(QIODevice::ReadOnly) && csvFile.readLine().startsWith("\xef\xbb\xbfseat,name,exercise,"));
     }

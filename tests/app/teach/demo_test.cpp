@@ -303,7 +303,7 @@ private Q_SLOTS:
         for (const auto& frame : frames)
             for (const auto& line : formatter.format(frame))
                 text += line;
-        QVERIFY(text.find("\033[0;31m[InstanceDown, firing]\033[0m") != std::string::npos);
+        QVERIFY(text.contains("\033[0;31m[InstanceDown, firing]\033[0m"));
     }
 
     void commandLine_data()

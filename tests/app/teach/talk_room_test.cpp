@@ -39,7 +39,7 @@ class TalkRoomTest : public QObject {
         std::vector<Event> events;
         const QObject observer;
         connect(&room.window().controller(), &LabController::eventsArrived, &observer,
-            [&](const lab::EventBatch& batch) { events.insert(events.end(), batch->begin(), batch->end()); });
+            [&](const lab::EventBatch& batch) { events.append_range(*batch); });
         if (hasAudience && !room.letAudienceIn())
             return {};
         const auto machine = makeMachineHost();
@@ -117,7 +117,7 @@ private Q_SLOTS:
         QCOMPARE(room.frame().votes, expected);
         QVERIFY(test::waitFor([&] { return !card.findChild<QPushButton*>("ballotChoice0")->isEnabled(); }));
         QVERIFY(room.host().hasUnsavedResults());
-        QVERIFY(classWorkbook(room.host().roster(), room.host().lessons()).find("sheet4.xml") != std::string::npos);
+        QVERIFY(classWorkbook(room.host().roster(), room.host().lessons()).contains("sheet4.xml"));
         const auto before = room.frame().snapshot;
         QTest::keyClick(&room.projector(), Qt::Key_Escape);
         room.teaching().present();

@@ -73,7 +73,7 @@ private Q_SLOTS:
         for (const char* part : {".TH HALAB\\-RUN 1 ", "\nhalab\\-run \\- Plays a lab\n", " [\\fILAB\\fR...]\n",
                  "\n.TP\n\\fB\\-\\-file\\fR=\\fIFILE\\fR\nA file, e.g. \\(aqa\\eb\\(aq.\n",
                  "\\fB\\-\\-level\\fR=\\fIinfo\\fR\n", "One of: debug, info.\n", "\\fB\\-\\-[no\\-]solve\\fR\n"})
-            QVERIFY2(page.find(part) != std::string::npos, (std::string(part) + "\nis not in\n" + page).c_str());
+            QVERIFY2(page.contains(part), (std::string(part) + "\nis not in\n" + page).c_str());
     }
 };
 

@@ -140,7 +140,7 @@ private Q_SLOTS:
         world.runUntil([] { return false; }, 3min);
         QVERIFY2(!running.notificationCounts.empty(), description.c_str());
         for (const auto& [message, times] : running.notificationCounts)
-            if (message.find("TryIt") != std::string::npos)
+            if (message.contains("TryIt"))
                 QVERIFY2(times == 1, (message + ": " + std::to_string(times) + " times\n" + description).c_str());
     }
 

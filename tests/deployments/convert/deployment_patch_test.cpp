@@ -63,7 +63,7 @@ class DeploymentPatchTest : public QObject {
             for (const std::string& line : splitAt(edit::formatUnifiedDiff(name, files.at(name), text), '\n'))
                 if (line.starts_with("+ ") || line.starts_with("- "))
                     out.push_back(line.front() + std::string(trimmed(line.substr(1))));
-        out.insert(out.end(), patch.omissions.begin(), patch.omissions.end());
+        out.append_range(patch.omissions);
         return QString::fromStdString(joined(out, "\n"));
     }
 

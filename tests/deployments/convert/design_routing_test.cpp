@@ -239,7 +239,7 @@ private Q_SLOTS:
             convert::makeDesignDeployment(makeDesign({"receiver +;name=web;matchers=team=web"}), "/lab");
         const auto exported = exports::exportDeployment(deployment, *exports::findExportTarget("compose"), {}).value();
         const std::string text = edit::textOf(exported.file("tests/routes.txt")->lines);
-        QVERIFY2(text.find("expect web 'alertname=\"InstanceDown\"'") != std::string::npos, text.c_str());
+        QVERIFY2(text.contains("expect web 'alertname=\"InstanceDown\"'"), text.c_str());
     }
 
     void saysWhetherTheDefaultRouteGetsContinuedAlerts_data()

@@ -212,8 +212,8 @@ private Q_SLOTS:
             QVERIFY2(reportsSplit == (!isFullyMeshed || losesUdp), context.c_str());
             // Alerts sent to the gossip port are lost. If gossip is disabled, accept the finding "cluster-switched-off"
             // in place of a finding about those alerts.
-            const bool sendsToDisabledPort = found.contains("cluster-switched-off") &&
-                joined(builder.alertTargets).find(":9094") != std::string::npos;
+            const bool sendsToDisabledPort =
+                found.contains("cluster-switched-off") && joined(builder.alertTargets).contains(":9094");
             QVERIFY2((reportsMissedAlerts || sendsToDisabledPort) == !allReceiveAlerts, context.c_str());
             if (allReceiveAlerts)
                 QVERIFY2(reportsSplit ? cluster.notificationCount("Tide") > 1 : cluster.notificationCount("Tide") == 1,
@@ -345,8 +345,7 @@ private Q_SLOTS:
                 "    additionalPrometheusRulesMap:\n"
                 "      sea: {groups: [{name: sea, rules: [{record: 'a:b', expr: 'first_over_time(up[5m])'}]}]}\n"))
                                  .value();
-        QVERIFY(std::ranges::any_of(
-            cluster.files, [](const auto& file) { return file.second.find("a:b") != std::string::npos; }));
+        QVERIFY(std::ranges::any_of(cluster.files, [](const auto& file) { return file.second.contains("a:b"); }));
     }
 
     void configErrorCitesLineInUserFile()

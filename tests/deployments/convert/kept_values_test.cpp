@@ -91,7 +91,7 @@ private Q_SLOTS:
             exports::exportDeployment(deployment, *exports::findExportTarget(target.toStdString()), {});
         QVERIFY2(exported, exported ? "" : exported.error().toString().c_str());
         const auto text = concatenateFiles(*exported);
-        const auto has = [&](const char* part) { return text.find(part) != std::string::npos; };
+        const auto has = [&](const char* part) { return text.contains(part); };
         QVERIFY2(has("https://alerts.example.org/") && has("https://metrics.example.org/prom"), text.c_str());
         QVERIFY2(has("group_wait: 7s") && has("group_interval: 2m"), text.c_str());
         QVERIFY2(has("severity: critical") && !has("severity: page") && !has("severity=page"), text.c_str());
@@ -107,11 +107,10 @@ private Q_SLOTS:
         const auto cluster = convert::makeClusterFiles(userDeployment(), "compose.yaml");
         QVERIFY(cluster);
         const auto& lab = cluster->files.at("lab.yaml");
-        QVERIFY2(
-            lab.find("like: 0.28") != std::string::npos && lab.find("like: 2.53") != std::string::npos, lab.c_str());
+        QVERIFY2(lab.contains("like: 0.28") && lab.contains("like: 2.53"), lab.c_str());
         const auto hasNote = [&](const char* part) {
-            return std::ranges::any_of(cluster->notes,
-                [&](const convert::ClusterNote& note) { return note.text.find(part) != std::string::npos; });
+            return std::ranges::any_of(
+                cluster->notes, [&](const convert::ClusterNote& note) { return note.text.contains(part); });
         };
         QVERIFY(hasNote("You run Alertmanager 0.27. Here it runs as 0.28"));
         QVERIFY(hasNote("You run Prometheus 2.45. Here it runs as 2.53"));

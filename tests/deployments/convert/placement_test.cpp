@@ -221,7 +221,7 @@ private Q_SLOTS:
                     node.name = "@" + node.name.substr(node.name.size() - 1);
             QCOMPARE(testCase.name + (": " + formatPlacement(exercise->nodes, exercise->site)),
                 testCase.name + (": " + std::string(testCase.placement)));
-            QVERIFY2(exercise->text.find(testCase.note) != std::string::npos, exercise->text.c_str());
+            QVERIFY2(exercise->text.contains(testCase.note), exercise->text.c_str());
         }
     }
 
@@ -344,8 +344,8 @@ private Q_SLOTS:
             QVERIFY2(reloaded, testCase.target);
             const auto links = lab::wiringOf(*reloaded);
             for (const auto& node : reloaded->nodes) // every receiver is linked, even if its URL moved into a secret
-                QVERIFY2(std::ranges::find(links, node.name, &lab::LinkView::to) != links.end() ||
-                        node.kind != lab::NodeKind::Receiver,
+                QVERIFY2(
+                    std::ranges::contains(links, node.name, &lab::LinkView::to) || node.kind != lab::NodeKind::Receiver,
                     node.name.c_str());
             std::multiset<std::string> placement;
             for (const auto& machine : reloaded->site.machines) {
@@ -357,8 +357,8 @@ private Q_SLOTS:
             }
             QCOMPARE(testCase.target + (" " + joined(placement, "; ")),
                 testCase.target + (" " + std::string(testCase.placement)));
-            QVERIFY(texts.at("README.md").find("](cluster.svg)") != std::string::npos);
-            QVERIFY(texts.at("cluster.svg").find("zone-b") != std::string::npos);
+            QVERIFY(texts.at("README.md").contains("](cluster.svg)"));
+            QVERIFY(texts.at("cluster.svg").contains("zone-b"));
             QXmlStreamReader svg(QByteArray::fromStdString(texts.at("cluster.svg")));
             while (!svg.atEnd())
                 svg.readNext();
@@ -371,8 +371,7 @@ private Q_SLOTS:
         const auto design = placement_test::designedDeployment({.machines = 1});
         const auto exported = exports::exportDeployment(design, *exports::findExportTarget("debian"), {});
         QVERIFY(exported && exported->file("machine-2/etc/default/prometheus-alertmanager") != nullptr);
-        QVERIFY(
-            joined(exported->changeNotes).find("`alertmanager-2` shares the machine `machine-1`") != std::string::npos);
+        QVERIFY(joined(exported->changeNotes).contains("`alertmanager-2` shares the machine `machine-1`"));
     }
 };
 

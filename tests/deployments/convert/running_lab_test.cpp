@@ -59,10 +59,10 @@ private Q_SLOTS:
         }
         const auto exportedFiles = exportRunningLab(*session);
         const auto& rules = exportedFiles.at("conf/rules.yml");
-        QVERIFY2(rules.find("alert: SomebodyLeft") != std::string::npos, rules.c_str());
-        QVERIFY2(rules.find("for: 1m") != std::string::npos, rules.c_str()); // the running lab used a shorter duration
-        QVERIFY2(exportedFiles.at("compose.yaml").find("--query.timeout=30s") != std::string::npos,
-            exportedFiles.at("compose.yaml").c_str());
+        QVERIFY2(rules.contains("alert: SomebodyLeft"), rules.c_str());
+        QVERIFY2(rules.contains("for: 1m"), rules.c_str()); // the running lab used a shorter duration
+        QVERIFY2(
+            exportedFiles.at("compose.yaml").contains("--query.timeout=30s"), exportedFiles.at("compose.yaml").c_str());
     }
 
     void revertsTimingOverrides_data()

@@ -95,7 +95,7 @@ private Q_SLOTS:
         QTEST(static_cast<int>(selected->deployment.serversOfKind(ServerKind::Alertmanager).size()), "servers");
         QString skippedFiles;
         for (const Gap& gap : selected->deployment.gaps)
-            if (gap.text.find("another deployment") != std::string::npos)
+            if (gap.text.contains("another deployment"))
                 skippedFiles += QString::fromStdString(gap.location.file);
         QTEST(skippedFiles, "skippedFiles");
     }

@@ -48,8 +48,8 @@ std::string mergedConfigOf(const Deployment& deployment)
 
 bool hasGap(const Deployment& deployment, std::string_view text)
 {
-    return std::ranges::any_of(gapsOf(deployment),
-        [&](const GapWithServers& listed) { return listed.gap.text.find(text) != std::string::npos; });
+    return std::ranges::any_of(
+        gapsOf(deployment), [&](const GapWithServers& listed) { return listed.gap.text.contains(text); });
 }
 
 } // namespace alertmanager_configs_test
@@ -117,7 +117,7 @@ private Q_SLOTS:
         QFETCH(std::string, spec);
         QFETCH(std::string, expectedText);
         const auto text = mergedConfigOf(deploymentOf(alertmanagerConfigYaml("team", spec)));
-        QVERIFY2(text.find(expectedText) != std::string::npos, text.c_str());
+        QVERIFY2(text.contains(expectedText), text.c_str());
         const auto loaded = alertmanager::loadConfig(text, "merged", alertmanager::newestRelease());
         QVERIFY2(loaded, loaded ? "" : loaded.error().message.c_str());
     }
@@ -149,7 +149,7 @@ private Q_SLOTS:
         const auto text = mergedConfigOf(
             deploymentOf(alertmanagerConfigYaml("all", specWithReceiver("emailConfigs: [{to: c@d.example}]")), base));
         QVERIFY(alertmanager::loadConfig(text, "merged", alertmanager::newestRelease()));
-        QVERIFY2(text.find("namespace") == std::string::npos && text.find("null") == std::string::npos, text.c_str());
+        QVERIFY2(!text.contains("namespace") && !text.contains("null"), text.c_str());
 
         // The chart's default configuration does not replace a missing base resource.
         const auto without = deploymentOf({}, base);
@@ -163,8 +163,8 @@ private Q_SLOTS:
         const auto deployment = deploymentOf(
             alertmanagerConfigYaml("a", "route: {receiver: nobody}") + alertmanagerConfigYaml("b", webhookSpec));
         QVERIFY(hasGap(deployment, "undefined receiver"));
-        QVERIFY(mergedConfigOf(deployment).find("quay/a/") == std::string::npos);
-        QVERIFY(mergedConfigOf(deployment).find("quay/b/desk") != std::string::npos);
+        QVERIFY(!mergedConfigOf(deployment).contains("quay/a/"));
+        QVERIFY(mergedConfigOf(deployment).contains("quay/b/desk"));
     }
 
     static void clustersAndExportsIncludeMergedConfig()
@@ -175,8 +175,8 @@ private Q_SLOTS:
             "---\napiVersion: v1\nkind: Secret\nmetadata: {name: keys}\nstringData: {one: "
             "'http://a.example/hidden'}\n");
         const auto verifyContent = [](const std::string& content) {
-            QVERIFY(content.find("name: quay/team/desk") != std::string::npos);
-            QVERIFY(content.find("a.example/hidden") == std::string::npos);
+            QVERIFY(content.contains("name: quay/team/desk"));
+            QVERIFY(!content.contains("a.example/hidden"));
         };
         const auto cluster = makeClusterFiles(deployment, "Mine");
         QVERIFY2(cluster, cluster ? "" : cluster.error().message.c_str());

@@ -121,7 +121,7 @@ inline ComposeFileTexts withReplacement(
     ComposeFileTexts texts, const std::string& file, const std::string& before, const std::string& after)
 {
     std::string& text = texts.at(file);
-    if (text.find(before) == std::string::npos)
+    if (!text.contains(before))
         qFatal("%s has no %s", file.c_str(), before.c_str());
     for (auto at = text.find(before); at != std::string::npos; at = text.find(before, at + after.size()))
         text.replace(at, before.size(), after);

@@ -147,10 +147,10 @@ private Q_SLOTS:
             createFileWithParents(folder.filePath(QString("r/%1.yml").arg(i)), "a");
         const loopback::FileDisk disk("");
         const auto root = folder.path().toStdString();
-        QVERIFY(deploy::collectFiles(disk, {root + "/d"})->gaps.at(0).text.find("32") != std::string::npos);
+        QVERIFY(deploy::collectFiles(disk, {root + "/d"})->gaps.at(0).text.contains("32"));
         auto files = deploy::collectFiles(disk, {root + "/all.yml"});
         QCOMPARE(deploy::addReferencedFiles(disk, std::nullopt, *files), 200U);
-        QVERIFY(files->gaps.at(0).text.find("200") != std::string::npos);
+        QVERIFY(files->gaps.at(0).text.contains("200"));
     }
 
     void reportsMissingFile()

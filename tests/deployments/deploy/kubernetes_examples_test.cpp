@@ -43,8 +43,7 @@ private Q_SLOTS:
         QCOMPARE(alertmanager.flag("cluster.label")->value, std::string("monitoring/alertmanager"));
         QVERIFY(!alertmanager.flag("cluster.advertise-address")->known); // the pod's address
         QCOMPARE(alertmanager.flagsNamed("cluster.peer").size(), 2U);
-        QVERIFY(std::ranges::find(alertmanager.names, "alertmanager-2.alertmanager.monitoring") !=
-            alertmanager.names.end());
+        QVERIFY(std::ranges::contains(alertmanager.names, "alertmanager-2.alertmanager.monitoring"));
         QVERIFY(alertmanager.alertmanager);
         QCOMPARE(alertmanager.alertmanager->receivers.size(), 2U);
         QCOMPARE(alertmanager.storage.outlivesServer, Tristate::Yes);

@@ -128,8 +128,8 @@ private Q_SLOTS:
         const SourceDocument& document =
             deployment.serversOfKind(ServerKind::Alertmanager).front()->files.back().document;
         QVERIFY(document.originalText.empty());
-        QVERIFY(document.text.find("group_wait: 3s") != std::string::npos);
-        QVERIFY(document.text.find("group_interval: 7m") != std::string::npos);
+        QVERIFY(document.text.contains("group_wait: 3s"));
+        QVERIFY(document.text.contains("group_interval: 7m"));
     }
 
     static void missingValuesFileMakesEverythingUnknown()
@@ -142,7 +142,7 @@ private Q_SLOTS:
                                     .deployment;
         const auto& gaps = deployment.serversOfKind(ServerKind::Alertmanager).front()->gaps;
         const auto gap = std::ranges::find(gaps, ServerAspect::All, &Gap::aspect);
-        QVERIFY(gap != gaps.end() && gap->text.find("gone.yaml") != std::string::npos);
+        QVERIFY(gap != gaps.end() && gap->text.contains("gone.yaml"));
     }
 
     static void readsChartNetworkPolicy_data()

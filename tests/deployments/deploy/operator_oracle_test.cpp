@@ -150,8 +150,8 @@ class OperatorOracleTest : public QObject {
 
     static Facts ourPrometheus(const Deployment& deployment, const DeployedServer& server)
     {
-        if (std::ranges::count(
-                deployment.ignoredSettings, IgnoredSetting::Reason::NoScrapeSelector, &IgnoredSetting::reason) > 0)
+        if (std::ranges::contains(
+                deployment.ignoredSettings, IgnoredSetting::Reason::NoScrapeSelector, &IgnoredSetting::reason))
             return {};
         Facts out = ourFlags(server);
         addPrometheusFacts(*server.prometheus, out);
@@ -187,7 +187,7 @@ class OperatorOracleTest : public QObject {
         const bool isAboutInvalidRule =
             std::ranges::all_of(
                 differences, [](const std::string& text) { return text.starts_with("only ours: alert"); }) &&
-            std::ranges::count(lint::checkDeployment(input), "file-refused", &lint::CheckFinding::rule) > 0;
+            std::ranges::contains(lint::checkDeployment(input), "file-refused", &lint::CheckFinding::rule);
         QVERIFY2(differences.empty() || hasGap || isAboutInvalidRule, ("\n" + joined(differences, "\n")).c_str());
     }
 

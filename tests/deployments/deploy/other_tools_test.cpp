@@ -43,7 +43,7 @@ private Q_SLOTS:
         const std::map<std::string, std::string> files{
             {"a.tf", "bucket = 1"}, {"a/roles/ceph.yml", "a: b\n"}, {name, text}};
         const auto message = halab::deploy::explainNoServers(halab::deploy::readDeployment(files));
-        QVERIFY2(message.find(expectedText) != std::string::npos, message.c_str());
+        QVERIFY2(message.contains(expectedText), message.c_str());
     }
 };
 

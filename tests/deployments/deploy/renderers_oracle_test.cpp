@@ -126,7 +126,7 @@ private Q_SLOTS:
                     "Alertmanager\nspec: {{ toJson .Values.alertmanager.alertmanagerSpec }}\n{{ end }}\n"},
             {"two.yaml", "alertmanager: {enabled: yes, alertmanagerSpec: {replicas: 2, useExistingSecret: true}}\n"},
             {"off.yaml", "alertmanager: {enabled: no}\n"}, {"up.sh", "helm install " + arguments + "\n"}};
-        if (arguments.find("three") != std::string::npos)
+        if (arguments.contains("three"))
             files["three.yaml"] = "alertmanager: {alertmanagerSpec: {replicas: 3}}\n";
         compareWithTool(files, "up.sh \\u003chelm template");
 

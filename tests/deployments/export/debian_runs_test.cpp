@@ -229,8 +229,8 @@ private Q_SLOTS:
             if (path.ends_with(".yml"))
                 text = "{basic_auth: {username: keeper, password: lighthouse}, tls_config: {ca_file: " +
                     certificate.toStdString() + "}}";
-            else if (path.find("password") == std::string::npos)
-                text = run("cat", {path.find(".key") != std::string::npos ? key : certificate}).out.toStdString();
+            else if (!path.contains("password"))
+                text = run("cat", {path.contains(".key") ? key : certificate}).out.toStdString();
             const std::string installed = path.starts_with('/') ? path : "/etc/prometheus/" + path;
             files["machine-1" + installed] = files["machine-2" + installed] = text;
         }

@@ -37,7 +37,7 @@ private Q_SLOTS:
         for (const char* target : {"kubernetes", "operator"}) {
             const auto exported = exports::exportDeployment(*inZones, *exports::findExportTarget(target), {});
             QVERIFY(exported && std::ranges::any_of(textsOf(*exported), [](const auto& file) {
-                return file.first.ends_with(".yaml") && file.second.find("kubernetes.io/zone") != std::string::npos;
+                return file.first.ends_with(".yaml") && file.second.contains("kubernetes.io/zone");
             }));
             writeTexts(textsOf(*exported), tempPath(QString(target) + "-in-zones"));
         }

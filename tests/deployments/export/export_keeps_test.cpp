@@ -78,7 +78,7 @@ private Q_SLOTS:
             QVERIFY2(exportedText(files, target, path).contains(QRegularExpression("replicas: 2\n[^$]*shards: 2\n")),
                 target);
         const auto exported = exportFiles(files, "compose");
-        QVERIFY(!exported && exported.error().message.find("2 shards") != std::string::npos);
+        QVERIFY(!exported && exported.error().message.contains("2 shards"));
     }
 
     static void keepsIntervalsOfHeartbeatAndNamesOfZones()
@@ -98,9 +98,9 @@ private Q_SLOTS:
         }
         const auto texts = textsOf(
             exports::exportDeployment(deployment, *exports::findExportTarget("compose-two-machines"), {}).value());
-        QVERIFY(texts.at("南.env").find("AVAILABILITY_ZONE=大阪\n") != std::string::npos);
+        QVERIFY(texts.at("南.env").contains("AVAILABILITY_ZONE=大阪\n"));
         const std::string& routes = texts.at("conf/alertmanager.yml");
-        QVERIFY2(routes.find("[alertname=Watchdog], repeat_interval: 5m}") != std::string::npos, routes.c_str());
+        QVERIFY2(routes.contains("[alertname=Watchdog], repeat_interval: 5m}"), routes.c_str());
     }
 
     static void addsEqualRulesToServersWithDifferentJobs_data()
@@ -136,7 +136,7 @@ private Q_SLOTS:
             QCOMPARE(rules.size(), 2U);
             QCOMPARE(firstDifference(rules[0], rules[1]), "");
             QCOMPARE(joined(exported.newErrors), std::string());
-            QCOMPARE(joined(exported.omissionNotes).find("can notify twice") != std::string::npos, labelsDiffer);
+            QCOMPARE(joined(exported.omissionNotes).contains("can notify twice"), labelsDiffer);
         }
     }
 

@@ -108,7 +108,7 @@ private Q_SLOTS:
         QCOMPARE(joined(exported.newErrors), std::string());
         if (fate >= AlertFate::MaybeLost) {
             const std::string firstLine = exports::summarizeExport(exported).front().text;
-            QVERIFY2(firstLine.find("1 of 1 alerts") != std::string::npos, firstLine.c_str());
+            QVERIFY2(firstLine.contains("1 of 1 alerts"), firstLine.c_str());
             QVERIFY(textOf(exported, "README.md").left(200).contains(firstLine.c_str()));
         }
     }
@@ -191,7 +191,7 @@ private Q_SLOTS:
         const auto nameOf = [](const auto& item) { return item.name.value; };
         QCOMPARE(std::ranges::count(setup.jobs, "cranes", nameOf), 1);
         QCOMPARE(std::ranges::count(setup.alerts, "CraneDown", nameOf), 1);
-        QVERIFY(std::ranges::count(setup.alerts, "Watchdog", nameOf) > 0);
+        QVERIFY(std::ranges::contains(setup.alerts, "Watchdog", nameOf));
         QVERIFY(textOf(exported, "selected-resources.yaml").contains("  name: cranes\n  namespace: quay\n"));
         const QString readme = textOf(exported, "README.md");
         QVERIFY(readme.contains("apply --server-side --filename selected-resources.yaml"));
@@ -284,7 +284,7 @@ private Q_SLOTS:
         const QString report = textOf(exported, "REPORT.md");
         QVERIFY2(report.contains("lantern", Qt::CaseInsensitive) && report.contains("amber"), qPrintable(report));
         for (const auto& [path, text] : textsOf(exported))
-            QVERIFY2(text.find("Kq7Zt2Lm9Xz1") == std::string::npos, text.c_str());
+            QVERIFY2(!text.contains("Kq7Zt2Lm9Xz1"), text.c_str());
     }
 
     void chartGetsNoKeyThatTheOperatorRefuses()
@@ -320,9 +320,9 @@ private Q_SLOTS:
             QVERIFY(static_cast<std::size_t>(resource.size()) < exports::ruleResourceSizeMax);
         const QString readme = textOf(exported, "README.md");
         QCOMPARE(readme.count("kubectl apply --server-side"), readme.count("kubectl apply"));
-        QVERIFY(joined(exportFiles(thousandRulesFiles(1), "helm")->newErrors).find("berths-0") != std::string::npos);
+        QVERIFY(joined(exportFiles(thousandRulesFiles(1), "helm")->newErrors).contains("berths-0"));
         const auto doubled = edited(thousandRulesFiles(20), "description: ", "description: " + std::string(500, 'y'));
-        QVERIFY(joined(exportFiles(doubled, "kubernetes")->newErrors).find("1 MiB") != std::string::npos);
+        QVERIFY(joined(exportFiles(doubled, "kubernetes")->newErrors).contains("1 MiB"));
     }
 };
 

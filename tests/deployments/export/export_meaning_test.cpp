@@ -114,7 +114,7 @@ private Q_SLOTS:
         auto files = productionPairFiles();
         files["conf/web.yml"] += "basic_auth_users: {pilot: $2y$04$abcdefghijklmnopqrstuv}\n";
         const auto refused = exportFiles(files, "helm");
-        QVERIFY(!refused && refused.error().message.find("basic_auth_users") != std::string::npos);
+        QVERIFY(!refused && refused.error().message.contains("basic_auth_users"));
         const auto content = contentOf(exportFiles(files, "kubernetes").value());
         QVERIFY(content.contains("tcpSocket") && content.contains("pilot") && !content.contains("abcdefgh"));
     }

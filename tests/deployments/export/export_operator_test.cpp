@@ -107,7 +107,7 @@ class ExportOperatorTest : public QObject {
                 addRuleTexts(&file, actual);
             }
         for (const std::string& rule : expected)
-            QVERIFY2(actual.contains(rule) || rule.find("${") != std::string::npos, rule.c_str());
+            QVERIFY2(actual.contains(rule) || rule.contains("${"), rule.c_str());
     }
 
     static void compareRetention(const Installation& installation, const deploy::DeployedServer& server)
@@ -117,8 +117,7 @@ class ExportOperatorTest : public QObject {
             return;
         const std::string value = time != nullptr ? time->value : "15d";
         const yaml::Node configuration = yaml::parseResolvedYaml(generated(installation, "prometheus.yml"));
-        QVERIFY2(
-            generated(installation, "statefulsets.json").find("retention.time=" + value + "\"") != std::string::npos ||
+        QVERIFY2(generated(installation, "statefulsets.json").contains("retention.time=" + value + "\"") ||
                 yaml::memberText(yaml::memberAt(&configuration, "storage.tsdb.retention"), "time") == value,
             value.c_str());
     }
@@ -141,9 +140,7 @@ class ExportOperatorTest : public QObject {
                 if (resource.kind != "PrometheusRule")
                     parts.push_back(resource.name);
         for (const std::string& part : parts)
-            QVERIFY2(deploy::isTemplate(part) || configuration.find(part) != std::string::npos ||
-                    listed.find(part) != std::string::npos,
-                part.c_str());
+            QVERIFY2(deploy::isTemplate(part) || configuration.contains(part) || listed.contains(part), part.c_str());
     }
 
 private Q_SLOTS:
@@ -203,7 +200,7 @@ private Q_SLOTS:
             const auto expected = deploy::readAlertmanagerSetup(exports::mainConfigFile(*servers.front())->document);
             const auto actual =
                 deploy::readAlertmanagerSetup(deploy::makeDocument(generated(installation, "alertmanager.yml"), {}));
-            QVERIFY(generated(installation, "alertmanager.yml").find(".invalid/") == std::string::npos);
+            QVERIFY(!generated(installation, "alertmanager.yml").contains(".invalid/"));
             QCOMPARE(describeRoutes(actual, actual.route), describeRoutes(expected, expected.route));
         }
     }

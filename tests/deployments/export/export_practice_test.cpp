@@ -65,15 +65,14 @@ private Q_SLOTS:
         texts["eye/lists/north.yml"] = "# the north side\n- targets: ['198.51.100.7:9100']\n";
         const auto result = exportOrAbort(texts, target.toStdString());
         const auto allText = concatenateExport(result);
-        QVERIFY2(allText.find("- targets: ['198.51.100.7:9100']") != std::string::npos, allText.c_str());
-        QVERIFY2(allText.find("# the north side") != std::string::npos, allText.c_str());
+        QVERIFY2(allText.contains("- targets: ['198.51.100.7:9100']"), allText.c_str());
+        QVERIFY2(allText.contains("# the north side"), allText.c_str());
         QVERIFY(exports::findValueAt(result.missingValues, "/srv/boats.json"));
         if (target == "operator" || target == "helm") {
             const std::string name = target == "helm" ? "prometheus-monitoring-targets" : "prometheus-ha-targets";
-            QVERIFY2(allText.find("- " + name + "\n") != std::string::npos, allText.c_str());
-            QVERIFY2(allText.find("/etc/prometheus/configmaps/" + name + "/lists-*.yml") != std::string::npos,
-                allText.c_str());
-            QVERIFY2(allText.find("  lists-north.yml: |") != std::string::npos, allText.c_str());
+            QVERIFY2(allText.contains("- " + name + "\n"), allText.c_str());
+            QVERIFY2(allText.contains("/etc/prometheus/configmaps/" + name + "/lists-*.yml"), allText.c_str());
+            QVERIFY2(allText.contains("  lists-north.yml: |"), allText.c_str());
         }
     }
 
@@ -93,8 +92,8 @@ private Q_SLOTS:
             "static_configs: [{targets: ['198.51.100.7:9100']}]}]\n");
         texts["eye/rules.yml"] = "groups: [{name: tide, rules: [{alert: TideIsHigh, expr: 'tide > 4', for: 5m}]}]\n";
         const auto allText = concatenateExport(exportOrAbort(texts, target.toStdString()));
-        QVERIFY2(allText.find("alert: TideIsHigh") != std::string::npos, allText.c_str());
-        QVERIFY2(allText.find("198.51.100.7:9100") != std::string::npos, allText.c_str());
+        QVERIFY2(allText.contains("alert: TideIsHigh"), allText.c_str());
+        QVERIFY2(allText.contains("198.51.100.7:9100"), allText.c_str());
         for (const auto& [name, text] : textsOf(exportOrAbort(texts, "helm")))
             QVERIFY2(!name.ends_with(".yaml") || yaml::load(text, name, yaml::Dialect::GoV2), text.c_str());
     }
@@ -106,8 +105,8 @@ private Q_SLOTS:
         const auto result =
             exportOrAbort(deploymentWith(bridgeRouteYaml, "scrape_configs: []\n"), target.toStdString());
         const auto allText = concatenateExport(result);
-        QVERIFY2(allText.find("http://bridge:9095/") != std::string::npos, allText.c_str());
-        QVERIFY2(allText.find("\n  bridge:\n") == std::string::npos, allText.c_str());
+        QVERIFY2(allText.contains("http://bridge:9095/"), allText.c_str());
+        QVERIFY2(!allText.contains("\n  bridge:\n"), allText.c_str());
         QVERIFY(exports::findValueAt(result.missingValues, "bridge:9095"));
     }
 
@@ -134,9 +133,9 @@ private Q_SLOTS:
         auto result = exportOrAbort(texts, target.toStdString());
         std::erase_if(result.files, [](const auto& file) { return file.path == "REPORT.md"; }); // it lists the change
         const auto allText = concatenateExport(result);
-        QVERIFY2(allText.find("tasks.horn") == std::string::npos, allText.c_str());
-        QVERIFY2(allText.find("tasks.boats") != std::string::npos, allText.c_str());
-        QVERIFY(allText.find("timeout: 5s") != std::string::npos);
+        QVERIFY2(!allText.contains("tasks.horn"), allText.c_str());
+        QVERIFY2(allText.contains("tasks.boats"), allText.c_str());
+        QVERIFY(allText.contains("timeout: 5s"));
     }
 
     void rewritesAliasedDiscoveryOnce()
@@ -145,7 +144,7 @@ private Q_SLOTS:
             "scrape_configs:\n- &horns\n  job_name: horns\n  dns_sd_configs:\n  - names: [horn]\n    type: A\n"
             "    port: 9093\n  scheme: http\n  scrape_timeout: 7s\n- <<: *horns\n  job_name: again\n");
         const auto text = textsOf(exportOrAbort(texts, "compose")).at("conf/prometheus.yml");
-        QVERIFY2(text.find("\n  scheme: http\n  scrape_timeout: 7s\n- <<: *horns") != std::string::npos, text.c_str());
+        QVERIFY2(text.contains("\n  scheme: http\n  scrape_timeout: 7s\n- <<: *horns"), text.c_str());
     }
 
     /// If the deployment has no Prometheus, the exported Helm values must disable Prometheus. The chart deploys every
@@ -157,7 +156,7 @@ private Q_SLOTS:
                                         "['./horn:/etc/alertmanager']}}\n"},
             {"horn/alertmanager.yml", bridgeRouteYaml}};
         const auto allText = concatenateExport(exportOrAbort(texts, "helm"));
-        QVERIFY2(allText.find("\nprometheus:\n  enabled: false\n") != std::string::npos, allText.c_str());
+        QVERIFY2(allText.contains("\nprometheus:\n  enabled: false\n"), allText.c_str());
     }
 
     void addsWebhookMockOnlyIfUsed()
@@ -165,17 +164,15 @@ private Q_SLOTS:
         const std::string prometheus = "scrape_configs: []\n";
         const auto readmeOf = [](const exports::ExportResult& result) { return textsOf(result).at("README.md"); };
         const auto withHeartbeat = exportOrAbort(deploymentWith(bridgeRouteYaml, prometheus), "compose");
-        QVERIFY(concatenateExport(withHeartbeat).find("\n  webhook:\n") != std::string::npos);
-        QVERIFY(readmeOf(withHeartbeat).find("Notifications go to your own receivers") != std::string::npos);
+        QVERIFY(concatenateExport(withHeartbeat).contains("\n  webhook:\n"));
+        QVERIFY(readmeOf(withHeartbeat).contains("Notifications go to your own receivers"));
         auto withoutPrometheus = deploymentWith(bridgeRouteYaml, prometheus);
         withoutPrometheus["compose.yaml"].erase(withoutPrometheus["compose.yaml"].find("  eye:"),
             withoutPrometheus["compose.yaml"].find("  bridge:") - withoutPrometheus["compose.yaml"].find("  eye:"));
         withoutPrometheus.erase("eye/prometheus.yml");
         for (const char* target : {"docker", "compose"}) {
             const auto allText = concatenateExport(exportOrAbort(withoutPrometheus, target));
-            QVERIFY2(
-                allText.find("busybox") == std::string::npos && allText.find("\n  webhook:\n") == std::string::npos,
-                allText.c_str());
+            QVERIFY2(!allText.contains("busybox") && !allText.contains("\n  webhook:\n"), allText.c_str());
         }
     }
 
@@ -185,8 +182,8 @@ private Q_SLOTS:
         const auto texts = deploymentWith(bridgeRouteYaml,
             "alerting: {alertmanagers: [{static_configs: [{targets: ['localhost:9093']}]}]}\nscrape_configs: []\n");
         const auto text = textsOf(exportOrAbort(texts, "compose")).at("conf/prometheus.yml");
-        QVERIFY2(text.find("targets: ['horn:9093']") != std::string::npos, text.c_str());
-        QVERIFY(text.find("localhost") == std::string::npos);
+        QVERIFY2(text.contains("targets: ['horn:9093']"), text.c_str());
+        QVERIFY(!text.contains("localhost"));
     }
 
     void keepsIntervalsUnlessBeyondRetention_data()
@@ -211,8 +208,8 @@ private Q_SLOTS:
                 "scrape_configs: []\n"),
             "compose");
         const auto text = textsOf(result).at("conf/alertmanager.yml");
-        QVERIFY2(text.find("  " + expectedSetting.toStdString() + "\n") != std::string::npos, text.c_str());
-        QCOMPARE(text.find("Shorter than --data.retention") != std::string::npos, setting != expectedSetting);
+        QVERIFY2(text.contains("  " + expectedSetting.toStdString() + "\n"), text.c_str());
+        QCOMPARE(text.contains("Shorter than --data.retention"), setting != expectedSetting);
     }
 
     void addsNoSecondHeartbeat()
@@ -264,10 +261,10 @@ private Q_SLOTS:
             bridgeRouteYaml, "scrape_configs:\n- job_name: piers\n" + line.toStdString() + "\n  scheme: https\n");
         for (const auto& target : exports::exportTargets()) {
             const auto allText = concatenateExport(exportOrAbort(texts, std::string(target.name)));
-            QVERIFY2(allText.find("SECRET") == std::string::npos, allText.c_str());
+            QVERIFY2(!allText.contains("SECRET"), allText.c_str());
         }
         const auto text = textsOf(exportOrAbort(texts, "compose")).at("conf/prometheus.yml");
-        QVERIFY2(text.find(expectedText.toStdString()) != std::string::npos, text.c_str());
+        QVERIFY2(text.contains(expectedText.toStdString()), text.c_str());
     }
 
     void redactsSecretsInIncludedFiles()
@@ -275,8 +272,8 @@ private Q_SLOTS:
         auto texts = deploymentWith(bridgeRouteYaml, "scrape_config_files: [more/*.yml]\n");
         texts["eye/more/a.yml"] = "scrape_configs:\n- job_name: piers\n  basic_auth: {username: u, password: SECRET}\n";
         const auto allText = concatenateExport(exportOrAbort(texts, "compose"));
-        QVERIFY2(allText.find("job_name: piers") != std::string::npos, allText.c_str());
-        QVERIFY2(allText.find("SECRET") == std::string::npos, allText.c_str());
+        QVERIFY2(allText.contains("job_name: piers"), allText.c_str());
+        QVERIFY2(!allText.contains("SECRET"), allText.c_str());
     }
 };
 

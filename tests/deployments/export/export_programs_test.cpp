@@ -200,7 +200,7 @@ private Q_SLOTS:
             QVERIFY(file.open(QIODevice::ReadOnly));
             allText += "== " + file.fileName().toStdString() + "\n" + file.readAll().toStdString();
         }
-        QVERIFY2((allText.find(text.toStdString()) != std::string::npos) == isPresent, allText.c_str());
+        QVERIFY2((allText.contains(text.toStdString())) == isPresent, allText.c_str());
     }
 
 private:

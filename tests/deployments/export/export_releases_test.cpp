@@ -96,8 +96,8 @@ private Q_SLOTS:
         exports::ExportOptions options;
         options.releases.prometheus = prometheusVersion("2.53.5");
         const auto texts = textsOf(exportFiles(files, "compose", options).value());
-        QVERIFY(texts.at("conf/rules.yml").find("holt_winters(") != std::string::npos);
-        QVERIFY(texts.at("compose.yaml").find("--enable-feature=expand-external-labels") != std::string::npos);
+        QVERIFY(texts.at("conf/rules.yml").contains("holt_winters("));
+        QVERIFY(texts.at("compose.yaml").contains("--enable-feature=expand-external-labels"));
     }
 };
 

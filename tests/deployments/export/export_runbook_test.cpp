@@ -63,7 +63,7 @@ private Q_SLOTS:
                     QRegularExpression(QString("`%1` lines? [\\d, ]*\\b%2\\b").arg(path.c_str()).arg(number))));
                 auto& lines = std::ranges::find(exported.files, path, &exports::ExportedFile::path)->lines;
                 replaceAll(lines.at(static_cast<std::size_t>(number - 1)).text,
-                    value.text.find("REPLACE-ME") == std::string::npos ? value.text : "REPLACE-ME", "done");
+                    !value.text.contains("REPLACE-ME") ? value.text : "REPLACE-ME", "done");
             }
         const QRegularExpression left(R"(^[^#\n]*(192\.0\.2|REPLACE-ME|\$\{tenant|\bcrane:80|localhost:9100).*)",
             QRegularExpression::MultilineOption);
@@ -96,7 +96,7 @@ private Q_SLOTS:
         for (const auto* steps : {&runbook.installation, &runbook.verification, &runbook.reload, &runbook.removal})
             for (const exports::RunbookStep& step : *steps) {
                 QVERIFY2(!step.machines.empty(), step.command.c_str());
-                if (std::ranges::count(step.machines, "machine-3") == 0)
+                if (!std::ranges::contains(step.machines, "machine-3"))
                     continue;
                 QVERIFY2(!QString(step.command.c_str()).contains(prometheus), step.command.c_str());
                 count += step.command.ends_with("prometheus-alertmanager") ? 1 : 0;

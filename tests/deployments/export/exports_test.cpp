@@ -58,9 +58,9 @@ private Q_SLOTS:
             QVERIFY(again && textsOf(*exported) == textsOf(*again));
             for (const auto& [name, text] : textsOf(*exported)) {
                 const auto location = std::string(target.name) + "/" + name;
-                QVERIFY2(text.ends_with('\n') && text.find('\r') == std::string::npos, location.c_str());
-                QVERIFY2(text.find(" \n") == std::string::npos, location.c_str());
-                QVERIFY2(text.find(sourceFolder().toStdString()) == std::string::npos, location.c_str());
+                QVERIFY2(text.ends_with('\n') && !text.contains('\r'), location.c_str());
+                QVERIFY2(!text.contains(" \n"), location.c_str());
+                QVERIFY2(!text.contains(sourceFolder().toStdString()), location.c_str());
                 const QRegularExpression templatePlaceholder("@[A-Z_]+@");
                 QVERIFY2(!templatePlaceholder.match(text.c_str()).hasMatch(), location.c_str());
                 if (name.ends_with("/alertmanager.yml")) {
@@ -116,16 +116,16 @@ remote_write:
             exports::exportDeployment(deployment, *exports::findExportTarget(target.toStdString()), {});
         QVERIFY2(exported, exported ? "" : exported.error().toString().c_str());
         for (const auto& [name, text] : textsOf(*exported))
-            QVERIFY2(text.find("SECRET") == std::string::npos, (name + ":\n" + text).c_str());
+            QVERIFY2(!text.contains("SECRET"), (name + ":\n" + text).c_str());
         for (const auto& file : exported->files)
             for (const auto& line : file.lines)
                 QVERIFY2(line.origin != deploy::AnnotatedLine::Origin::Changed || !line.originalText.empty(),
                     line.text.c_str());
         QVERIFY(exported->missingValues.size() >= 9);
         const auto readme = textsOf(*exported).at("README.md");
-        QVERIFY(readme.find("pager-routing_key") != std::string::npos);
+        QVERIFY(readme.contains("pager-routing_key"));
         for (const auto& [name, text] : textsOf(*exported))
-            QVERIFY(text.find("routing_key: team") != std::string::npos || !name.ends_with("/alertmanager.yml"));
+            QVERIFY(text.contains("routing_key: team") || !name.ends_with("/alertmanager.yml"));
     }
 
     void usesGivenAddressesAndUrls()
@@ -137,11 +137,11 @@ remote_write:
         const auto exported = exportLab("lose-one-prometheus", "debian", answers);
         QVERIFY(exported);
         const auto texts = textsOf(*exported);
-        QVERIFY(texts.at("hosts").find("10.0.0.2 prometheus-2 alertmanager-2") != std::string::npos);
+        QVERIFY(texts.at("hosts").contains("10.0.0.2 prometheus-2 alertmanager-2"));
         const auto& config = texts.at("machine-1/etc/prometheus/alertmanager.yml");
-        QVERIFY(config.find("url: 'https://pager.example/'") != std::string::npos);
-        QVERIFY(config.find("url: 'https://beat.example/'") != std::string::npos);
-        QVERIFY(config.find("webhook:8080") == std::string::npos);
+        QVERIFY(config.contains("url: 'https://pager.example/'"));
+        QVERIFY(config.contains("url: 'https://beat.example/'"));
+        QVERIFY(!config.contains("webhook:8080"));
         QVERIFY(exported->missingValues.empty());
 
         answers.machineAddresses.pop_back();
@@ -158,8 +158,7 @@ remote_write:
             {.keepLabTimings = true, .machineAddresses = {}, .notificationUrl = {}, .heartbeatUrl = {}});
         QVERIFY(exported);
         const auto config = textsOf(*exported).at("conf/alertmanager.yml");
-        QVERIFY(config.find("group_wait: 10s") != std::string::npos &&
-            config.find("repeat_interval: 5m\n  receiver") != std::string::npos);
+        QVERIFY(config.contains("group_wait: 10s") && config.contains("repeat_interval: 5m\n  receiver"));
     }
 
     /// Replicas that differ only in a label must share one config file, with ${REPLICA} as the label's value. For
@@ -169,8 +168,7 @@ remote_write:
         const auto sharedFile = exportLab("one-label-too-many", "compose");
         QVERIFY(sharedFile);
         const auto text = textsOf(*sharedFile).at("conf/prometheus.yml");
-        QVERIFY2(text.find("replica: ${REPLICA}") != std::string::npos && text.find("labeldrop") != std::string::npos,
-            text.c_str());
+        QVERIFY2(text.contains("replica: ${REPLICA}") && text.contains("labeldrop"), text.c_str());
 
         const auto separateFiles = exportLab("tell-every-one", "docker");
         QVERIFY(separateFiles);
@@ -185,7 +183,7 @@ remote_write:
         QVERIFY(exported->file("conf/prometheus.yml") == nullptr && exported->file("conf/ha.yml") == nullptr);
         const auto texts = textsOf(*exported);
         QVERIFY(texts.at("compose.yaml").starts_with("# Two Alertmanagers on one machine."));
-        QVERIFY(texts.at("conf/alertmanager.yml").find("Watchdog") == std::string::npos);
+        QVERIFY(!texts.at("conf/alertmanager.yml").contains("Watchdog"));
     }
 };
 

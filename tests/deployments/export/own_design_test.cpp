@@ -97,7 +97,7 @@ private Q_SLOTS:
         const auto exported = exportDesign(buildDesign({}), target.toStdString(), false);
         QCOMPARE(joined(exported.newErrors), std::string());
         for (const auto& [path, text] : textsOf(exported))
-            QVERIFY2((text.find("app:8080") != std::string::npos) == (path == "REPORT.md"), path.c_str());
+            QVERIFY2((text.contains("app:8080")) == (path == "REPORT.md"), path.c_str());
     }
 
     void userDeploymentHasNoSamples()

@@ -21,7 +21,7 @@ using PairedFiles = deploy::DeploymentInput;
 
 bool hasFindingOf(const PairedFiles& input, const lint::LintRule& rule)
 {
-    return std::ranges::count(lint::checkDeployment(input), rule.id, &lint::CheckFinding::rule) > 0;
+    return std::ranges::contains(lint::checkDeployment(input), rule.id, &lint::CheckFinding::rule);
 }
 
 const deploy::DeployedServer& firstServerOf(const PairedFiles& input, ServerKind kind)
@@ -40,7 +40,7 @@ bool routesSuitRelease(const PairedFiles& input)
     const deploy::DeployedServer& server = firstServerOf(input, ServerKind::Alertmanager);
     return server.alertmanager->route.namesReceiver("heartbeat") &&
         (server.version >= deploy::Version{.minor = 22} ||
-            deploy::configurationFile(server)->document.text.find("matchers") == std::string::npos);
+            !deploy::configurationFile(server)->document.text.contains("matchers"));
 }
 
 bool heartbeatKeepsOnlyProxy(const PairedFiles& input)
@@ -128,7 +128,7 @@ private Q_SLOTS:
         const auto single = deploy::readDeployment(files);
         const auto pair = pairing::planPair(single, {.heartbeatUrl = url});
         const std::string text = printPair(pair);
-        QVERIFY2(pair.problem.empty() && text.find(row.patchPart) != std::string::npos, text.c_str());
+        QVERIFY2(pair.problem.empty() && text.contains(row.patchPart), text.c_str());
         QVERIFY2(row.holds(deploy::readDeployment(withChanges(files, pair.files))), text.c_str());
 
         deploy::Deployment doubled = single.deployment;
@@ -202,14 +202,14 @@ receivers:
             readPairInput(QTest::currentDataTag(), target == "debian" ? listensLocally : Replacements()));
         std::set<std::string> preparedMachines;
         for (const pairing::RolloutStep& step : pairing::planPair(single, {.machines = twoMachines}).rollout)
-            if (joined(formatCommands(step)).find("net.ipv4.ip_nonlocal_bind=1") != std::string::npos)
+            if (joined(formatCommands(step)).contains("net.ipv4.ip_nonlocal_bind=1"))
                 preparedMachines.insert(step.machine);
         QCOMPARE(preparedMachines.size(), 2U);
 
         const auto texts = textsOf(
             exports::exportDeployment(single.deployment, *exports::findExportTarget(target.toStdString()), {}).value());
-        QVERIFY(std::ranges::any_of(texts,
-            [&](const auto& file) { return file.second.find(exportedRemedy.toStdString()) != std::string::npos; }));
+        QVERIFY(std::ranges::any_of(
+            texts, [&](const auto& file) { return file.second.contains(exportedRemedy.toStdString()); }));
     }
 
     static void knowsFirstReleaseOfEachFeature()
@@ -242,9 +242,8 @@ receivers:
         for (const char* target : {"kubernetes", "operator"}) {
             const auto texts =
                 textsOf(exports::exportDeployment(input.deployment, *exports::findExportTarget(target), {}).value());
-            QVERIFY2(std::ranges::any_of(
-                         texts, [&](const auto& file) { return file.second.find(setting) != std::string::npos; }),
-                target);
+            QVERIFY2(
+                std::ranges::any_of(texts, [&](const auto& file) { return file.second.contains(setting); }), target);
         }
     }
 };

@@ -120,7 +120,7 @@ private Q_SLOTS:
             QVERIFY2(result.code == 0, result.err.constData());
             QCOMPARE(findLeakInOutput(result), "");
             const auto text = readDecompressed("run.halab");
-            QVERIFY(text.find("pager.example/removed-") != std::string::npos);
+            QVERIFY(text.contains("pager.example/removed-"));
             QCOMPARE(findLeak(text), "");
         }
     }

@@ -140,8 +140,8 @@ private Q_SLOTS:
         VERIFY_RESULT(m_export->write(input, {}, Undecided, options));
         const auto before = m_export->readConfigurations();
         VERIFY_RESULT(m_export->write(input));
-        QVERIFY(std::ranges::count(m_export->lastResult.missingValues, exports::MissingValue::Kind::SecretFile,
-                    &exports::MissingValue::kind) == 0);
+        QVERIFY(!std::ranges::contains(
+            m_export->lastResult.missingValues, exports::MissingValue::Kind::SecretFile, &exports::MissingValue::kind));
         m_export->put("README.md", "# Our monitoring\n\n" + m_export->readAll()["README.md"]);
         m_export->turnIntoClone();
         VERIFY_RESULT(m_export->write(input));

@@ -47,7 +47,7 @@ private Q_SLOTS:
             QFile moved(folder.pathOf(newName + file.toStdString()));
             QVERIFY(moved.open(QIODevice::ReadOnly));
             const std::string text = moved.readAll().toStdString();
-            QVERIFY2(text.ends_with("# for " + newName + "\n") && text.find(name) == std::string::npos, text.c_str());
+            QVERIFY2(text.ends_with("# for " + newName + "\n") && !text.contains(name), text.c_str());
             QVERIFY(!QFile::exists(folder.pathOf(name + file.section(u'/', 0, 0).toStdString())));
         }
     }

@@ -236,11 +236,11 @@ private Q_SLOTS:
         QCOMPARE(triggeredRules(written), std::string(isOneMachine ? "one-machine" : ""));
         if (isUnequal && target == "compose-two-machines") {
             QVERIFY(written.at("compose.yaml").starts_with("# Two Prometheus servers and three Alertmanagers on 3 "));
-            QVERIFY(written.at("compose.sh").find("machine-3.env") != std::string::npos);
+            QVERIFY(written.at("compose.sh").contains("machine-3.env"));
         }
         const bool keepsAddress = !isUnequal && exports::findExportTarget(target.toStdString())->needsMachineAddresses;
         const auto hasAddress = [](const auto& file) {
-            return file.first != "REPORT.md" && file.second.find("10.7.0.1") != std::string::npos;
+            return file.first != "REPORT.md" && file.second.contains("10.7.0.1");
         };
         QCOMPARE(std::ranges::any_of(written, hasAddress), keepsAddress);
     }

@@ -85,7 +85,7 @@ private Q_SLOTS:
         for (const auto& edit : testCase.find("edits")->items) {
             auto& text = files[edit.find("file")->scalar];
             const std::string& before = edit.find("find")->scalar;
-            QVERIFY2(text.find(before) != std::string::npos, before.c_str());
+            QVERIFY2(text.contains(before), before.c_str());
             const std::string& after = edit.find("with")->scalar;
             for (auto at = text.find(before); at != std::string::npos; at = text.find(before, at + after.size()))
                 text.replace(at, before.size(), after);
@@ -124,7 +124,7 @@ private Q_SLOTS:
         auto files = examples::filesForTarget("compose");
         auto& text = files[change[0].toStdString()];
         const auto before = change[1].toStdString();
-        QVERIFY(text.find(before) != std::string::npos);
+        QVERIFY(text.contains(before));
         text.replace(text.find(before), before.size(), change[2].toStdString());
 
         const auto findings = lint::checkDeployment(deploy::readDeployment(files));

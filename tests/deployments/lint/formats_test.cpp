@@ -57,8 +57,8 @@ private Q_SLOTS:
                 !text.contains('\x1b') && (format.name == "junit" || !text.contains("\n::error")), text.constData());
         }
         QVERIFY(json::parse(lint::formatAsSarif({}, coverage)).has_value());
-        QVERIFY(lint::formatAsJson({}, coverage).find("\"complete\":false") != std::string::npos);
-        QVERIFY(lint::formatAsJson({}, {}).find("\"complete\":true") != std::string::npos);
+        QVERIFY(lint::formatAsJson({}, coverage).contains("\"complete\":false"));
+        QVERIFY(lint::formatAsJson({}, {}).contains("\"complete\":true"));
         QXmlStreamReader xml(QByteArray::fromStdString(lint::formatAsJunit({}, coverage)));
         while (!xml.atEnd())
             xml.readNext();
@@ -108,7 +108,7 @@ private Q_SLOTS:
             std::string("single"));
         const auto& location = result["locations"].at(0)["physicalLocation"];
         QCOMPARE(location["region"]["startLine"].numberOr(0), 3.0);
-        QVERIFY(location["artifactLocation"]["uri"].text().find(' ') == std::string::npos);
+        QVERIFY(!location["artifactLocation"]["uri"].text().contains(' '));
         const auto& change = result["fixes"].at(0)["artifactChanges"].at(0)["replacements"].at(0);
         QCOMPARE(change["deletedRegion"]["endColumn"].numberOr(0), 8.0);
     }

@@ -217,7 +217,7 @@ std::vector<Case> cases()
 {
     std::vector<Case> out;
     for (const auto& group : {operatorCases(), chartCases(), manifestCases(), machineCases()})
-        out.insert(out.end(), group.begin(), group.end());
+        out.append_range(group);
     return out;
 }
 

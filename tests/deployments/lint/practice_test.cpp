@@ -398,10 +398,10 @@ private Q_SLOTS:
                                       "'--cluster.advertise-address=198.51.100.11:6783'";
         const auto half = suggestedFix(
             {{"compose.yaml", alertmanagerComposeYaml(arguments, "    ports: ['6783:6783']\n")}}, "gossip-half-open");
-        QVERIFY2(half.find("6783") != std::string::npos && half.find("9094") == std::string::npos, half.c_str());
+        QVERIFY2(half.contains("6783") && !half.contains("9094"), half.c_str());
         const auto closed =
             suggestedFix({{"compose.yaml", alertmanagerComposeYaml(arguments)}}, "cluster-not-connected");
-        QVERIFY2(closed.find("6783:6783/udp") != std::string::npos, closed.c_str());
+        QVERIFY2(closed.contains("6783:6783/udp"), closed.c_str());
     }
 
     void derivesServerNames_data()

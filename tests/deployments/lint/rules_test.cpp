@@ -27,7 +27,7 @@ private Q_SLOTS:
         QFETCH(const int, number);
         const auto& ruleCase = pair::ruleCases()[static_cast<std::size_t>(number)];
         auto rules = pair::triggeredRuleIds(ruleCase.textChanges, ruleCase.modelChange);
-        rules.erase(std::unique(rules.begin(), rules.end()), rules.end());
+        rules.erase(std::ranges::unique(rules).begin(), rules.end());
         QStringList reportedRules;
         for (const auto& rule : rules)
             reportedRules << QString::fromStdString(rule);
@@ -42,8 +42,7 @@ private Q_SLOTS:
         const auto& ruleCase = pair::ruleCases()[static_cast<std::size_t>(number)];
         for (const auto& finding : pair::lintWithChanges(ruleCase.textChanges, ruleCase.modelChange))
             for (const char* server : {"am-1", "am-2", "prom-1", "prom-2"})
-                QVERIFY2(lint::isAmongSubjects(server, finding.subjects) ==
-                        (finding.message.find(server) != std::string::npos),
+                QVERIFY2(lint::isAmongSubjects(server, finding.subjects) == (finding.message.contains(server)),
                     (server + (" in " + finding.message)).c_str());
     }
 

@@ -88,8 +88,8 @@ private Q_SLOTS:
             const auto after = summarizeLint(files);
             QVERIFY2(std::ranges::includes(before.errors, after.errors),
                 failureMessage("a new error without " + name, files).c_str());
-            const bool isReportedAsGap = std::ranges::any_of(
-                after.gaps, [&](const std::string& gap) { return gap.find(name) != std::string::npos; });
+            const bool isReportedAsGap =
+                std::ranges::any_of(after.gaps, [&](const std::string& gap) { return gap.contains(name); });
             const bool mustBeReported =
                 name.ends_with(".yml") || name.ends_with(".yaml") || after.findings != before.findings;
             QVERIFY2(isReportedAsGap || !mustBeReported, failureMessage(name + " is not named", files).c_str());
@@ -124,7 +124,7 @@ private Q_SLOTS:
                     values.push_back({name, match.capturedStart(1), match.capturedLength(1)});
                 }
         const int seed = std::max(1, qEnvironmentVariableIntValue("HALAB_SEED"));
-        std::shuffle(values.begin(), values.end(), std::mt19937(static_cast<unsigned>(seed)));
+        std::ranges::shuffle(values, std::mt19937(static_cast<unsigned>(seed)));
         values.resize(std::min<std::size_t>(values.size(), std::max(25, qEnvironmentVariableIntValue("HALAB_CASES"))));
         std::string failures;
         for (const ValueRange& value : values) {

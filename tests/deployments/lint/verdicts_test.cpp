@@ -87,7 +87,7 @@ ContentsByPath federationFiles(const std::string& source)
 ContentsByPath singleServerFiles(
     const std::string& image, const std::string& arguments, const std::string& configuration = {})
 {
-    const bool isPrometheus = image.find("prometheus") != std::string::npos;
+    const bool isPrometheus = image.contains("prometheus");
     const std::string name = isPrometheus ? "prometheus" : "alertmanager";
     ContentsByPath out{{"compose.yaml",
         "services:\n  one:\n    image: " + image + "\n    volumes: ['./conf:/etc/" + name + "']\n" +

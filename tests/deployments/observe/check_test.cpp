@@ -49,7 +49,7 @@ observe::ClusterObservation observeCluster(
         cluster.serve(name, port, pages);
         addresses.push_back("http://" + name + ":" + std::to_string(port));
     }
-    addresses.insert(addresses.end(), extraAddresses.begin(), extraAddresses.end());
+    addresses.append_range(extraAddresses);
     return cluster.observe(addresses);
 }
 
@@ -108,7 +108,7 @@ private Q_SLOTS:
         QFETCH(const QString, rule);
         auto servers = healthyCluster();
         auto& text = servers.at(server.toStdString()).at(page.toStdString());
-        QVERIFY(text.find(before.toStdString()) != std::string::npos);
+        QVERIFY(text.contains(before.toStdString()));
         const auto baselineFindings = checkCluster(servers);
         replaceAll(text, before.toStdString(), after.toStdString());
         QStringList found;
@@ -131,8 +131,7 @@ private Q_SLOTS:
             servers["alertmanager-2"]["/api/v2/alerts"] = "[]";
             replaceAll(servers["alertmanager-1"]["/api/v2/alerts"], "2025-12-31T00:00:00Z", startsAt);
             const auto gaps = observe::toDeploymentInput(observeCluster(servers)).deployment.gaps;
-            QCOMPARE(joined(gaps, "", &deploy::Gap::text).find("too early") != std::string::npos,
-                startsAt.starts_with("2026"));
+            QCOMPARE(joined(gaps, "", &deploy::Gap::text).contains("too early"), startsAt.starts_with("2026"));
         }
     }
 
@@ -149,7 +148,7 @@ private Q_SLOTS:
         const auto found = checkCluster(healthyCluster(), {"http://me:hunter2@nobody:9090"});
         QCOMPARE(found.front().rule, std::string("cannot-be-asked"));
         QCOMPARE(found.front().location.file, std::string("http://nobody:9090"));
-        QVERIFY(found.front().message.find("hunter2") == std::string::npos);
+        QVERIFY(!found.front().message.contains("hunter2"));
     }
 
     /// An `accept` entry in .halab.yaml may name a live rule. Live rules do not run when only files are checked, so the

@@ -41,7 +41,7 @@ public:
     {
         for (auto& [name, pages] : servers)
             if (name.starts_with(serverPrefix)) {
-                allEditsApplied = allEditsApplied && pages[path].find(before) != std::string::npos;
+                allEditsApplied = allEditsApplied && pages[path].contains(before);
                 replaceAll(pages[path], before, after);
             }
     }

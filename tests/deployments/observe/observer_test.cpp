@@ -113,7 +113,7 @@ private Q_SLOTS:
         QCOMPARE(server.name, std::string("prometheus-1"));
         QCOMPARE(server.release, std::string("2.53.3+ds1"));
         for (const auto& [path, response] : server.responses)
-            QVERIFY2(response.body.find("hunter2") == std::string::npos, path.c_str());
+            QVERIFY2(!response.body.contains("hunter2"), path.c_str());
     }
 
     /// A relative `password_file` is looked up first in the directory of the client configuration, then in the parent
@@ -138,8 +138,7 @@ private Q_SLOTS:
         QCOMPARE(cluster.authorizationHeaders.back(), std::string("Basic bWU6YmVzaWRl"));
 
         QVERIFY(disk.replace("/etc/me/http.yml", "basic: {}\n").has_value());
-        QVERIFY(loadHttpConfigFile(disk, "/etc/me/http.yml").error().message.find("field basic not found") !=
-            std::string::npos);
+        QVERIFY(loadHttpConfigFile(disk, "/etc/me/http.yml").error().message.contains("field basic not found"));
     }
 
     void extractsPrometheusState()
@@ -190,7 +189,7 @@ private Q_SLOTS:
         QCOMPARE(found,
             (QStringList{"http://alertmanager-2:9093 by prometheus-1", "http://10.0.0.3:9093 by alertmanager-1?"}));
         QVERIFY(std::ranges::none_of(
-            cluster.requests, [](const auto& request) { return request.find("alertmanager-2") != std::string::npos; }));
+            cluster.requests, [](const auto& request) { return request.contains("alertmanager-2"); }));
     }
 
     /// One server is down and another is neither Prometheus nor Alertmanager. The remaining one is still read.
@@ -244,8 +243,8 @@ private Q_SLOTS:
         QVERIFY(server.has_value());
         const auto observation = cluster.observe({"http://page"});
         const auto& error = observation.servers.at(0).error;
-        QVERIFY2(error.find(expectedText.toStdString()) != std::string::npos, error.c_str());
-        QVERIFY(error.find("hunter2") == std::string::npos && error.find("s3cret") == std::string::npos);
+        QVERIFY2(error.contains(expectedText.toStdString()), error.c_str());
+        QVERIFY(!error.contains("hunter2") && !error.contains("s3cret"));
     }
 
     void identifiesPrometheusCompatiblePrograms_data()
@@ -269,7 +268,7 @@ private Q_SLOTS:
         cluster.serve("store", 80, {{buildInfoPath, "{\"data\":{" + build.toStdString() + "}}"}});
         const auto server = cluster.observe({"http://store"}).servers.at(0);
         QVERIFY(!server.isAvailable() && server.unavailableReason == UnavailableReason::UnknownService);
-        QVERIFY2(server.error.find(expectedText.toStdString()) != std::string::npos, server.error.c_str());
+        QVERIFY2(server.error.contains(expectedText.toStdString()), server.error.c_str());
     }
 
     void acceptsMimirAlertmanager()

@@ -314,7 +314,7 @@ private Q_SLOTS:
             breakEndpoint(forFindings);
             breakEndpoint(forGaps);
             for (const std::string& finding : forFindings.findings())
-                QVERIFY2(!finding.starts_with("error") || std::ranges::count(baseline, finding) > 0, finding.c_str());
+                QVERIFY2(!finding.starts_with("error") || std::ranges::contains(baseline, finding), finding.c_str());
             const auto gaps = QString::fromStdString(formatCoverageGaps(forGaps.observe()));
             const auto line = gaps.split('\n').filter(isRejected ? "answers with status 429" : "has an unknown form");
             QVERIFY2(line.size() == 1 && line[0].contains(rule), qPrintable(gaps));
@@ -326,7 +326,7 @@ private Q_SLOTS:
         EditablePair pair;
         pair.servers["prometheus-1"]["/api/v1/targets?state=active"] += std::string(std::size_t{1} << 20, ' ');
         const auto gaps = formatCoverageGaps(pair.observe({.responseBytesMax = std::size_t{1} << 20}));
-        QVERIFY2(gaps.find("/api/v1/targets: the answer is larger than 1 MiB") != std::string::npos, gaps.c_str());
+        QVERIFY2(gaps.contains("/api/v1/targets: the answer is larger than 1 MiB"), gaps.c_str());
     }
 
     static void distinguishesUnresponsiveFromUnqueriedPeer()
@@ -334,8 +334,8 @@ private Q_SLOTS:
         EditablePair pair;
         pair.cluster.statusOverrides["alertmanager-2"] = 504;
         const auto gaps = formatCoverageGaps(pair.observe());
-        QVERIFY2(gaps.find("one that gave no answer: alertmanager-2") != std::string::npos, gaps.c_str());
-        QVERIFY2(gaps.find("was not asked") == std::string::npos, gaps.c_str());
+        QVERIFY2(gaps.contains("one that gave no answer: alertmanager-2"), gaps.c_str());
+        QVERIFY2(!gaps.contains("was not asked"), gaps.c_str());
     }
 };
 

@@ -17,7 +17,7 @@ class WatchUnknownTest : public QObject {
 
     static bool stateContains(const ClusterWatcher& watcher, const std::string& text)
     {
-        return joined(formatClusterState(watcher), "\n").find(text) != std::string::npos;
+        return joined(formatClusterState(watcher), "\n").contains(text);
     }
 
     static CannedCluster busyCluster()
@@ -167,8 +167,7 @@ private Q_SLOTS:
             if (const auto line = formatWatchEvent(event, 0))
                 lines.push_back(*line);
         QCOMPARE(lines.size(), std::size_t{20});
-        QVERIFY2(
-            lines.back().find("accepted the notification, and 30 more") != std::string::npos, lines.back().c_str());
+        QVERIFY2(lines.back().contains("accepted the notification, and 30 more"), lines.back().c_str());
     }
 
     static void namesSilenceAndInhibitorOfMutedAlert()

@@ -196,7 +196,7 @@ private Q_SLOTS:
             std::ranges::copy(formatEvents(watcher.takeEvents()), std::back_inserter(lines));
         }
         QCOMPARE(std::ranges::count(lines, "alertmanager-2 is started"), 1);
-        QVERIFY(std::ranges::none_of(lines, [](const auto& line) { return line.find("reload") != std::string::npos; }));
+        QVERIFY(std::ranges::none_of(lines, [](const auto& line) { return line.contains("reload"); }));
     }
 
     static void handlesAllServersDownAtStart()

@@ -278,8 +278,7 @@ private Q_SLOTS:
         const std::string text = printPair(result);
         QVERIFY2(result.problem.empty() != isRefused && result.files.empty() == isRefused, text.c_str());
         for (const std::string& part : row.expected)
-            QVERIFY2(
-                (text.find(part.substr(part.starts_with('!') ? 1 : 0)) == std::string::npos) == part.starts_with('!'),
+            QVERIFY2((!text.contains(part.substr(part.starts_with('!') ? 1 : 0))) == part.starts_with('!'),
                 (part + "\n" + text).c_str());
         if (isRefused)
             return;
@@ -338,8 +337,7 @@ private Q_SLOTS:
         for (const auto& [path, text] : readPairInput(QTest::currentDataTag()))
             files["ops/" + path] = text;
         const auto result = pairing::planPair(deploy::readDeployment(files), {.folder = "ops"});
-        QVERIFY2(
-            result.problem.empty() && result.files.at("ops/PAIR.md").find(command.toStdString()) != std::string::npos,
+        QVERIFY2(result.problem.empty() && result.files.at("ops/PAIR.md").contains(command.toStdString()),
             printPair(result).c_str());
     }
 
@@ -392,9 +390,7 @@ private Q_SLOTS:
         }
         const auto result = pairing::planPair(deploy::readDeployment(files), {});
         const std::string text = printPair(result);
-        QVERIFY2(
-            text.find(repair.toStdString()) != std::string::npos && text.find("sh pair.sh sync") != std::string::npos,
-            text.c_str());
+        QVERIFY2(text.contains(repair.toStdString()) && text.contains("sh pair.sh sync"), text.c_str());
         const auto again = pairing::planPair(deploy::readDeployment(withChanges(files, result.files)), {});
         QVERIFY2(again.problem.empty() && again.files.empty(), printPair(again).c_str());
     }
@@ -412,8 +408,7 @@ private Q_SLOTS:
         const pairing::PairOptions options{.machines = hasTwoMachines ? twoMachines : std::vector<std::string>()};
         files = withChanges(files, pairing::planPair(deploy::readDeployment(files), options).files);
         const auto moved = pairing::planPair(deploy::readDeployment(files), {.machines = {"10.0.0.11", "10.0.0.13"}});
-        QVERIFY2(
-            moved.problem.find("--undo") != std::string::npos && moved.manualLines.empty(), printPair(moved).c_str());
+        QVERIFY2(moved.problem.contains("--undo") && moved.manualLines.empty(), printPair(moved).c_str());
     }
 
     void patchOfDesignHasAddedServers()

@@ -39,7 +39,7 @@ std::vector<lint::CheckFinding> findNewAdvice(
     const auto known = lint::checkDeployment(before);
     auto out = lint::checkDeployment(after);
     std::erase_if(out, [&](const lint::CheckFinding& finding) {
-        return std::ranges::count(known, finding.rule, &lint::CheckFinding::rule) > 0;
+        return std::ranges::contains(known, finding.rule, &lint::CheckFinding::rule);
     });
     return out;
 }
@@ -49,8 +49,7 @@ bool isListedAsSingle(const lint::CheckFinding& finding, const pairing::PairResu
 {
     static const std::map<std::string_view, std::string> phrases{{lint::replicasOnOneMachine.id, "machine"},
         {lint::replicasOnSameNode.id, "share a node"}, {lint::queriesAlternateBetweenReplicas.id, "Grafana"}};
-    return phrases.contains(finding.rule) &&
-        joined(pair.stillSingle).find(phrases.at(finding.rule)) != std::string::npos;
+    return phrases.contains(finding.rule) && joined(pair.stillSingle).contains(phrases.at(finding.rule));
 }
 
 /// Returns true if the finding follows from the chosen target, or if the export asks the user for the same change.

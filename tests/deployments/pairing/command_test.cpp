@@ -94,7 +94,7 @@ private Q_SLOTS:
                 ran.out.contains("falsely: Fog"),
             ran.out.constData());
         for (const char* part : {"alertname=\"Fog\"", "sh pair.sh sync", "No heartbeat"})
-            QVERIFY2(readText("PAIR.md").find(part) != std::string::npos, part);
+            QVERIFY2(readText("PAIR.md").contains(part), part);
     }
 
     void namesExporterThatFailsWithItsMachine()

@@ -93,7 +93,7 @@ private Q_SLOTS:
         runInFolder(top, "chmod 644 mon/a.yml && chmod 600 mon/c.yml");
         QCOMPARE(patch.describeGitRisk(), "");
         runInFolder(top, "chmod 640 mon/a.yml");
-        QVERIFY(patch.describeGitRisk().find("mon/a.yml") != std::string::npos);
+        QVERIFY(patch.describeGitRisk().contains("mon/a.yml"));
     }
 };
 

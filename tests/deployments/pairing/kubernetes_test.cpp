@@ -254,8 +254,7 @@ void verifyParts(const std::string& text, const std::vector<std::string>& parts)
 {
     for (const std::string& part : parts) {
         const bool isUnwanted = part.starts_with('!');
-        QVERIFY2((text.find(part.substr(isUnwanted ? 1 : 0)) == std::string::npos) == isUnwanted,
-            (part + "\n" + text).c_str());
+        QVERIFY2((!text.contains(part.substr(isUnwanted ? 1 : 0))) == isUnwanted, (part + "\n" + text).c_str());
     }
 }
 

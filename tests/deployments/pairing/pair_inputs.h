@@ -57,7 +57,7 @@ inline std::string printPair(const pairing::PairResult& result)
 inline std::string findUnmetExpectation(const std::string& text, const std::vector<std::string>& parts)
 {
     for (const std::string& part : parts)
-        if ((text.find(part.substr(part.starts_with('!') ? 1 : 0)) == std::string::npos) != part.starts_with('!'))
+        if ((!text.contains(part.substr(part.starts_with('!') ? 1 : 0))) != part.starts_with('!'))
             return part + "\n" + text;
     return {};
 }

@@ -52,7 +52,7 @@ private Q_SLOTS:
             }
             const std::string part = edit::formatUnifiedDiff(name, old, changed, isAvoided);
             const bool hasOneLine = edit::splitKeepingBreaks(old).size() == 1;
-            QVERIFY2(hasOneLine || (part.find("secret") != std::string::npos) == needsSecret, part.c_str());
+            QVERIFY2(hasOneLine || (part.contains("secret")) == needsSecret, part.c_str());
             diff += part;
         }
         const QTemporaryDir folder;

@@ -24,7 +24,7 @@ std::string varyStyle(std::string text, const std::string& path, std::mt19937& r
 {
     const auto sometimes = [&] { return random() % 3 == 0; };
     const bool isYaml = path.ends_with("ml");
-    if (isYaml && text.find(": |") == std::string::npos && sometimes())
+    if (isYaml && !text.contains(": |") && sometimes())
         text = yaml::formatYaml(yaml::parseResolvedYaml(text));
     if (isYaml && sometimes())
         text = Regex::compile(R"((?m)^( *\w+:)$)")->replaceAll(text, sometimes() ? "$1  " : "$1 # größer");

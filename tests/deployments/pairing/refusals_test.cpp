@@ -134,8 +134,8 @@ private Q_SLOTS:
                 continue;
             ++brokenCount;
             const auto result = pairing::planPair(input, {});
-            if (!result.problem.starts_with(input.errors.front().toString()) ||
-                result.problem.find("again") == std::string::npos || !result.manualLines.empty())
+            if (!result.problem.starts_with(input.errors.front().toString()) || !result.problem.contains("again") ||
+                !result.manualLines.empty())
                 misleading.push_back("seed " + std::to_string(seed) + ": " + result.problem.substr(0, 90));
         }
         QVERIFY(brokenCount > 60);

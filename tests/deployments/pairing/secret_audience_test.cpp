@@ -196,7 +196,7 @@ private Q_SLOTS:
         m_leaks.clear();
         auto files = readPairInput(input.toStdString());
         auto places = secretPlaces;
-        std::shuffle(places.begin(), places.end(), random);
+        std::ranges::shuffle(places, random);
         for (const SecretPlace& place : places)
             if (random() % 4 != 0 && !plantSecret(files, place, makeSecret(place.name, random)))
                 m_secrets.erase(place.name);

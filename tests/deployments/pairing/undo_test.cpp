@@ -76,8 +76,7 @@ private Q_SLOTS:
         const auto editBoth = [&] {
             for (auto& [path, text] : expected) {
                 for (const auto& [from, to] : ownersEdits)
-                    if (random() % 3 == 0 && text.find(to) == std::string::npos &&
-                        text.find(from) != std::string::npos && files[path].find(from) != std::string::npos)
+                    if (random() % 3 == 0 && !text.contains(to) && text.contains(from) && files[path].contains(from))
                         for (std::string* edited : {&text, &files[path]})
                             edited->replace(edited->find(from), from.size(), to);
                 for (std::string* edited : {&text, &files[path]})
@@ -96,7 +95,7 @@ private Q_SLOTS:
         QVERIFY(!result.rollout.empty());
         QCOMPARE(joined(result.warnings).contains("heartbeat stops"),
             std::ranges::any_of(files, [](const auto& file) { return file.second.contains("heartbeat-url"); }));
-        QVERIFY(files.at(".halab-pair").find("Zk39") == std::string::npos);
+        QVERIFY(!files.at(".halab-pair").contains("Zk39"));
         const auto restored = applyPairResult(files, result);
         QVERIFY2(restored == expected, printTexts(restored).c_str());
     }
@@ -203,7 +202,7 @@ private Q_SLOTS:
         auto files = pairTexts(single, {.machines = twoMachines});
         const std::string name = "etc/prometheus/prometheus.yml";
         for (const char* port : {"7001", "7002", "7003", "9100"})
-            QVERIFY2(files[name].find("10.0.0.11:" + std::string(port)) != std::string::npos, files[name].c_str());
+            QVERIFY2(files[name].contains("10.0.0.11:" + std::string(port)), files[name].c_str());
         for (auto* texts : {&single, &files})
             replaceAll(texts->at(name), "job_name: two", "job_name: second");
         const auto restored = applyPairResult(files, pairing::planUndo(deploy::readDeployment(files), {}));
@@ -255,7 +254,7 @@ private Q_SLOTS:
         const std::string before = "basic_auth: {password: Kq7Zt2Lm9X}\nt: [a]\n";
         for (const char* after : {"basic_auth: {password: Kq7Zt2Lm9X, u: b}\nt: [c]\n", "t: [a]\n"}) {
             const auto undo = pairing::recordFileUndo("p.yml", before, after);
-            QVERIFY(pairing::formatUndoRecord({{.changedFiles = {{"p.yml", undo}}}}).find("Zt2") == std::string::npos);
+            QVERIFY(!pairing::formatUndoRecord({{.changedFiles = {{"p.yml", undo}}}}).contains("Zt2"));
             QCOMPARE(pairing::revertFile("p.yml", after, undo).has_value(), after[0] == 'b');
         }
     }

@@ -147,7 +147,7 @@ private Q_SLOTS:
         const VerdictCase& row = verdictCases.at(index);
         const bool isPair = row.input == "pair";
         Replacements replacements = isPair ? soundPair : Replacements();
-        replacements.insert(replacements.end(), row.replacements.begin(), row.replacements.end());
+        replacements.append_range(row.replacements);
         const auto files = readPairInput(isPair ? "compose" : row.input, replacements);
         const auto input = deploy::readDeployment(files);
         const auto result = row.verdict == PairVerdict::Patch ? pairing::planPair(input, row.options)

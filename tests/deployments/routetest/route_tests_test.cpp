@@ -356,8 +356,7 @@ private Q_SLOTS:
     static void manualExampleMatchesFixture()
     {
         const auto page = readFileText(test::sourceFolder() + QStringLiteral("/docs/notification-tests.md"));
-        QVERIFY(page.find("```yaml\n" + readFileText(fixtureFolder() + QStringLiteral("tests.yml")) + "```") !=
-            std::string::npos);
+        QVERIFY(page.contains("```yaml\n" + readFileText(fixtureFolder() + QStringLiteral("tests.yml")) + "```"));
     }
 };
 

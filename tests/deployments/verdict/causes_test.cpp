@@ -215,7 +215,7 @@ explain::NotificationStory storyOf(const explain::DiagnosisReport& report, const
     const std::string label =
         std::string(drill::alertIndexLabel) + "=\"" + std::to_string(finding.alertIndex.value()) + "\"";
     for (const explain::NotificationStory& story : report.stories)
-        if (story.target.receiver == finding.receiver && story.target.group.find(label) != std::string::npos)
+        if (story.target.receiver == finding.receiver && story.target.group.contains(label))
             return story;
     return {};
 }
@@ -235,8 +235,7 @@ void verifyExplanationMatchesFinding(
         QCOMPARE(count, 0);
         return;
     }
-    QVERIFY(std::ranges::find(story.notifications, violationTime, &explain::StoryNotification::at) !=
-        story.notifications.end());
+    QVERIFY(std::ranges::contains(story.notifications, violationTime, &explain::StoryNotification::at));
     const auto answer = story.findExplanationAt(violationTime);
     const std::string name = answer ? story.explanations[*answer].cause : "no answer";
     if (finding.promise == DrillPromise::Truthful) // The drill additionally reports why the alert was not renewed.
@@ -288,19 +287,17 @@ private Q_SLOTS:
         const verdict::RootCause& cause = drilled.causes.front();
         const std::string causeText = causes_test::formatCause(cause);
         QVERIFY2(explain::findCause(cause.keyword), cause.keyword.c_str());
-        QVERIFY2(cause.keyword == flaw.keyword && causeText.find("@" + flaw.location) != std::string::npos,
-            causeText.c_str());
+        QVERIFY2(cause.keyword == flaw.keyword && causeText.contains("@" + flaw.location), causeText.c_str());
         const auto beforeLabels = cause.explanation.text.substr(0, cause.explanation.text.find('{'));
         for (const lab::NodeSpec& node : drill.scenario()->cluster.nodes) // the window highlights the subjects
             if (node.kind == lab::NodeKind::Prometheus || node.kind == lab::NodeKind::Alertmanager)
                 QVERIFY2(lint::isAmongSubjects(node.name, cause.explanation.subjects) ==
                         lint::isAmongSubjects(node.name, {beforeLabels}),
                     (node.name + ": " + causeText).c_str());
-        QVERIFY2(causeText.find("s3cret") == std::string::npos, causeText.c_str());
+        QVERIFY2(!causeText.contains("s3cret"), causeText.c_str());
         QVERIFY2(cause.repair.has_value() != flaw.repair.empty(), causeText.c_str());
         if (cause.repair)
-            QVERIFY2(cause.repair->isEffective && causeText.find("\n" + flaw.repair + "\n") != std::string::npos,
-                causeText.c_str());
+            QVERIFY2(cause.repair->isEffective && causeText.contains("\n" + flaw.repair + "\n"), causeText.c_str());
         if (flaw.promise != causes_test::DrillPromise::Noticed)
             causes_test::verifyExplanationMatchesFinding(*drill.scenario(), drilled.report.findings.front(), cause);
     }
@@ -363,8 +360,7 @@ private Q_SLOTS:
         const auto drilled = drill.result();
         QVERIFY2(drilled.causes.size() == 1, drilled.report.headline.c_str());
         const std::string causeText = causes_test::formatCause(drilled.causes.front());
-        QVERIFY2(drilled.causes.front().isAdviceProven() && causeText.find("receiver: smith") != std::string::npos,
-            causeText.c_str());
+        QVERIFY2(drilled.causes.front().isAdviceProven() && causeText.contains("receiver: smith"), causeText.c_str());
     }
 
     void drillsClusterWithTheIntervalsOfItsFiles()
@@ -374,8 +370,8 @@ private Q_SLOTS:
         const auto hasShortWait = [&](const char* timing) {
             const auto input = verdict::loadLabDrillInput(texts, timing).value();
             return std::ranges::find(input.cluster.nodes, "horn-east", &lab::NodeSpec::name)
-                       ->files.at("/horn.yml")
-                       .find("group_wait") != std::string::npos;
+                ->files.at("/horn.yml")
+                .contains("group_wait");
         };
         QVERIFY(!hasShortWait("") && hasShortWait("classroom"));
     }
@@ -387,7 +383,7 @@ private Q_SLOTS:
         verdict::DeploymentDrill drill(causes_test::drillInputWith(flaw), causes_test::optionsFor(flaw));
         drill.finish();
         const std::string cause = causes_test::formatCause(drill.result().causes.at(0));
-        QVERIFY2(cause.find("@west/horn.yml: - url: http://gong.example") != std::string::npos, cause.c_str());
+        QVERIFY2(cause.contains("@west/horn.yml: - url: http://gong.example"), cause.c_str());
     }
 
     void diagnosesAlertThatExpiredDuringAnOutage()
@@ -418,8 +414,7 @@ private Q_SLOTS:
         QVERIFY2(drilled.causes.size() == 1, drilled.report.headline.c_str());
         const std::string causeText = causes_test::formatCause(drilled.causes.front());
         QVERIFY2(
-            drilled.causes.front().keyword == "heartbeat-goes-on" && causeText.find("Watchdog") != std::string::npos,
-            causeText.c_str());
+            drilled.causes.front().keyword == "heartbeat-goes-on" && causeText.contains("Watchdog"), causeText.c_str());
     }
 
     static void diagnosesFailureAlertThatWaitsInItsGroup()
@@ -448,7 +443,7 @@ private Q_SLOTS:
         drill.finish({}, [&] { return drill.runCount() > 1 && drill.completedRunCount() == drill.runCount(); });
         const auto drilled = drill.result();
         QVERIFY(!drilled.report.findings.empty() && drilled.causeOf(0) == nullptr);
-        QVERIFY(drilled.report.notTested.back().find("causes") != std::string::npos);
+        QVERIFY(drilled.report.notTested.back().contains("causes"));
     }
 
     void unreadRulesSuppressUnnoticedFailureFinding()
@@ -461,7 +456,7 @@ private Q_SLOTS:
         drill.finish();
         const auto report = drill.result().report;
         QVERIFY2(report.isComplete && report.findings.empty(), report.headline.c_str());
-        QVERIFY(joined(report.notTested).find("not all rules were read") != std::string::npos);
+        QVERIFY(joined(report.notTested).contains("not all rules were read"));
     }
 
     /// The drill must assume that a Compose service keeps its data across a restart, even without a declared volume.
@@ -472,7 +467,7 @@ private Q_SLOTS:
         replaceAll(texts["compose.yaml"], ", '/srv/horn-east:/alertmanager'", "");
         const auto input = verdict::makeDrillInput(deploy::readDeployment(texts)).value();
         QVERIFY(std::ranges::all_of(input.cluster.nodes, &lab::NodeSpec::hasVolume));
-        QVERIFY(joined(input.untestedNotes).find("the data of horn-east are gone") != std::string::npos);
+        QVERIFY(joined(input.untestedNotes).contains("the data of horn-east are gone"));
     }
 
     void rejectsMissingConfigAndMismatchedRepair()
@@ -480,7 +475,7 @@ private Q_SLOTS:
         auto texts = causes_test::pairTexts();
         texts.erase("west/horn.yml");
         const auto input = verdict::makeDrillInput(deploy::readDeployment(texts));
-        QVERIFY(!input && input.error().message.find("horn-west was not read") != std::string::npos);
+        QVERIFY(!input && input.error().message.contains("horn-west was not read"));
         QVERIFY(!verdict::withRepairApplied(causes_test::drillInputWith(causes_test::flaws().front()),
             {{.location = {.file = "west/own.yml", .line = 1, .column = 1}, .before = "other", .after = {}}}));
     }

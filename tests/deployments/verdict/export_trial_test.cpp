@@ -78,19 +78,18 @@ private Q_SLOTS:
     {
         QFETCH(const QString, target);
         const auto untried = trial_cases::exportSamplePair(qPrintable(target));
-        QVERIFY(reportOf(untried).find("Nobody has seen these files work") != std::string::npos);
+        QVERIFY(reportOf(untried).contains("Nobody has seen these files work"));
         const auto exported = verdict::runExportTrial(untried);
         const auto report = reportOf(exported);
         const drill::ClusterVerdict& verdict = *exported.verdict;
         QVERIFY2(verdict.tone == Tone::Good || verdict.tone == Tone::Warning, report.c_str());
         for (const Part part : {Part::Prometheus, Part::Alertmanager, Part::Everything}) {
             QVERIFY2(verdict.row(part) != nullptr && verdict.row(part)->tone == Tone::Good, report.c_str());
-            QVERIFY(report.find(describeRow(*verdict.row(part))) != std::string::npos);
+            QVERIFY(report.contains(describeRow(*verdict.row(part))));
         }
         const Duration noticedAfter = verdict.row(Part::Prometheus)->noticedAfter; // the rule's `for`, and group_wait
         QVERIFY2(noticedAfter >= 150s && noticedAfter <= 7min, report.c_str());
-        QVERIFY(
-            report.find(verdict.sentence) != std::string::npos && report.find("Nobody has seen") == std::string::npos);
+        QVERIFY(report.contains(verdict.sentence) && !report.contains("Nobody has seen"));
     }
 
     /// Each row breaks the exported files after they were generated. The trial must detect the damage, because it runs
@@ -148,7 +147,7 @@ private Q_SLOTS:
     {
         const auto input = verdict::makeTrialInput(
             trial_cases::exportSamplePair("compose", "[eye-east:9090]", "[eye-east:9090, localhost:8080]"));
-        QVERIFY(joined(input->cluster.caveats).find("for real: localhost:8080") != std::string::npos);
+        QVERIFY(joined(input->cluster.caveats).contains("for real: localhost:8080"));
     }
 
     void addsNoTargetsToRelabeledJob()
@@ -156,7 +155,7 @@ private Q_SLOTS:
         const auto exported = verdict::runExportTrial(trial_cases::exportSamplePair("debian", "- job_name: eyes\n",
             "- job_name: eyes\n  relabel_configs: [{target_label: instance, replacement: other}]\n"));
         const auto allText = trial_cases::joinExportedFiles(exported);
-        QVERIFY2(allText.find("targets: [\"192.0.2.11:9090\"]\n") != std::string::npos, allText.c_str());
+        QVERIFY2(allText.contains("targets: [\"192.0.2.11:9090\"]\n"), allText.c_str());
         QVERIFY2(exported.verdict->row(Part::Prometheus)->tone == Tone::Good, allText.c_str());
     }
 

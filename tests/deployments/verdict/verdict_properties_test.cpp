@@ -146,7 +146,7 @@ private Q_SLOTS:
     void siblingFoldersChangeNoVerdict_data() { addDeployments(); }
     void siblingFoldersChangeNoVerdict()
     {
-        const auto isManifest = [](const auto& file) { return file.second.find("\nkind: ") != std::string::npos; };
+        const auto isManifest = [](const auto& file) { return file.second.contains("\nkind: "); };
         for (int i = 0; i < m_cases && std::ranges::all_of(currentFiles(), isManifest); ++i, ++m_splitCount) {
             Texts split;
             for (const auto& [name, text] : currentFiles())

@@ -244,7 +244,7 @@ private Q_SLOTS:
         for (const char* path : {votePagePath, "/vote/page.css", "/vote/page.js"})
             all += findVotePageFile(path).value().body;
         QVERIFY(all.size() <= 30'000);
-        QVERIFY(all.find("://") == std::string::npos && all.find("innerHTML") == std::string::npos);
+        QVERIFY(!all.contains("://") && !all.contains("innerHTML"));
         QVERIFY(
             findVotePageFile(votePagePath)->headers.value("Content-Security-Policy").starts_with("default-src 'none'"));
     }

@@ -60,7 +60,7 @@ private Q_SLOTS:
         for (std::size_t i = 0; i <= Classroom::requestsPerPhoneMax; ++i) {
             first.send({"x/how", "1"});
             QCOMPARE(statusOf(first), i < Classroom::requestsPerPhoneMax ? 200 : 429);
-            QVERIFY2(first.body().find("right") == std::string::npos, "the ID of a choice gives the answer away");
+            QVERIFY2(!first.body().contains("right"), "the ID of a choice gives the answer away");
         }
         first.sendBody(std::string(voteBytesMax + 1, ' '));
         QCOMPARE(statusOf(first), 413);

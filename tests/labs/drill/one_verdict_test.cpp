@@ -42,7 +42,7 @@ class OneVerdictTest : public QObject {
     {
         auto files = convert::buildCluster({.machines = 2}).files;
         if (std::string& text = files.at("conf/prometheus.yml"); !before.empty()) {
-            QVERIFY2(text.find(before) != std::string::npos, text.c_str());
+            QVERIFY2(text.contains(before), text.c_str());
             text.replace(text.find(before), before.size(), after);
         }
         writeTexts(files, m_folder.filePath(name));

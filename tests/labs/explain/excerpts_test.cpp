@@ -176,11 +176,11 @@ private Q_SLOTS:
         QVERIFY2(history, history ? "" : history.error().toString().c_str());
         const auto report = halab::explain::explain(std::move(*history));
         const std::string text = halab::joined(halab::explain::writeText(report), "\n");
-        QVERIFY2(text.find(entry.expected) != std::string::npos, text.c_str());
-        QVERIFY2(text.find(entry.forbidden) == std::string::npos, text.c_str());
+        QVERIFY2(text.contains(entry.expected), text.c_str());
+        QVERIFY2(!text.contains(entry.forbidden), text.c_str());
         const std::string json = halab::explain::writeJson(report);
-        QVERIFY2(json.find("S3cr3t") == std::string::npos, json.c_str());
-        QCOMPARE(json.find("\"complete\":true") != std::string::npos, report.unreadFiles.empty());
+        QVERIFY2(!json.contains("S3cr3t"), json.c_str());
+        QCOMPARE(json.contains("\"complete\":true"), report.unreadFiles.empty());
     }
 };
 

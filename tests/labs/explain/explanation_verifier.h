@@ -17,6 +17,7 @@
 #include <set>
 #include <string>
 #include <vector>
+#include <ranges>
 
 namespace halab::test {
 
@@ -74,7 +75,7 @@ private:
     const Event* findLastEvent(const char* kind, const std::string& node, EventId from, EventId until,
         const EventPredicate& predicate = {}) const
     {
-        const auto found = std::find_if(m_events.rbegin(), m_events.rend(), [&](const Event& event) {
+        const auto found = std::ranges::find_if(std::views::reverse(m_events), [&](const Event& event) {
             return event.id >= from && event.id < until && event.kind == kind && (node.empty() || event.node == node) &&
                 (!predicate || predicate(event));
         });
@@ -106,7 +107,7 @@ private:
         return out;
     }
 
-    bool textContains(const std::string& phrase) const { return m_diagnosisText.find(phrase) != std::string::npos; }
+    bool textContains(const std::string& phrase) const { return m_diagnosisText.contains(phrase); }
     bool isInTimeline(const Event& event) const
     {
         return std::ranges::any_of(m_story.timeline, [&](const explain::StoryTimelineEntry& moment) {

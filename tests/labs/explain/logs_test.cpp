@@ -453,7 +453,7 @@ private Q_SLOTS:
         for (const auto& line : history::writeText(report))
             reportText += line + "\n";
         QVERIFY2(actualCauses == causes, reportText.c_str());
-        QVERIFY2(answers.find(expectedAnswer) != std::string::npos, reportText.c_str());
+        QVERIFY2(answers.contains(expectedAnswer), reportText.c_str());
         QVERIFY(halab::json::parse(history::writeJson(report)).has_value());
     }
 
@@ -465,9 +465,8 @@ private Q_SLOTS:
             "level=error msg=\"unable to initialize gossip mesh\" err=\"listen tcp :9094: bind: address already in "
             "use\"");
         const std::string text = halab::joined(history::writeText(diagnose({{"a.log", log.text()}})), "\n");
-        QVERIFY2(text.find("Alertmanager exited") != std::string::npos &&
-                text.find("Another process has this port") != std::string::npos &&
-                text.find("log.level") == std::string::npos,
+        QVERIFY2(text.contains("Alertmanager exited") && text.contains("Another process has this port") &&
+                !text.contains("log.level"),
             text.c_str());
     }
 

@@ -35,7 +35,7 @@ inline PodLogLines twoPodLog()
     };
     addLines("am-0", logUpToFlush("A", "B").notified(74).gossipEntry(75.2, 75, group).text());
     addLines("am-1", logUpToFlush("B", "A").gossipEntry(74.1, 74, group).notified(75).text());
-    std::stable_sort(out.begin(), out.end(), [](const PodLogLine& a, const PodLogLine& b) {
+    std::ranges::stable_sort(out, [](const PodLogLine& a, const PodLogLine& b) {
         return a.text.substr(0, 30) < b.text.substr(0, 30); // compares the timestamps
     });
     return out;
@@ -65,8 +65,8 @@ inline PodLogLines threePodLog(double responseTime)
             out.push_back(
                 {.pod = "am-" + std::to_string(pod), .text = log.text().substr(at, log.text().find('\n', at) - at)});
     }
-    std::stable_sort(out.begin(), out.end(),
-        [](const PodLogLine& a, const PodLogLine& b) { return a.text.substr(0, 30) < b.text.substr(0, 30); });
+    std::ranges::stable_sort(
+        out, [](const PodLogLine& a, const PodLogLine& b) { return a.text.substr(0, 30) < b.text.substr(0, 30); });
     return out;
 }
 
@@ -81,14 +81,13 @@ template <class Write> std::string formatLines(const PodLogLines& lines, Write f
 
 inline PodLogLines newestFirst(PodLogLines lines)
 {
-    std::reverse(lines.begin(), lines.end());
+    std::ranges::reverse(lines);
     return lines;
 }
 
 inline PodLogLines groupedByPod(PodLogLines lines)
 {
-    std::stable_sort(
-        lines.begin(), lines.end(), [](const PodLogLine& a, const PodLogLine& b) { return a.pod < b.pod; });
+    std::ranges::stable_sort(lines, [](const PodLogLine& a, const PodLogLine& b) { return a.pod < b.pod; });
     return lines;
 }
 

@@ -31,9 +31,7 @@ private Q_SLOTS:
             reportText.c_str());
         QVERIFY2(report.stories.size() == 1 && report.stories.front().notifications.size() == 2, reportText.c_str());
         QVERIFY2(report.stories.front().explanations.front().cause == "short-turn", reportText.c_str());
-        QVERIFY2(
-            reportText.find("(2) waited") != std::string::npos || reportText.find("am-1 waited") != std::string::npos,
-            reportText.c_str());
+        QVERIFY2(reportText.contains("(2) waited") || reportText.contains("am-1 waited"), reportText.c_str());
     }
 
     static void separatesThreeUnnamedMembers_data()
@@ -93,7 +91,7 @@ private Q_SLOTS:
         LogsByFileName rotated;
         for (const auto& line : lines)
             if (line.pod == "am-0")
-                rotated[line.text.find(":01:") == std::string::npos ? "am.log.1" : "am.log"] += line.text + "\n";
+                rotated[!line.text.contains(":01:") ? "am.log.1" : "am.log"] += line.text + "\n";
         QCOMPARE(rotated.size(), std::size_t{2});
         QCOMPARE(diagnose(rotated).members.size(), std::size_t{1});
     }
@@ -118,11 +116,10 @@ private Q_SLOTS:
         };
         const auto log = halab::gzip(std::string(20'000, ' ') + "ts=2026-12-18T10:00:00Z level=info\n");
         QCOMPARE(read(log), std::string("read"));
-        QVERIFY(read(log, {.filesMax = 1, .bytesMax = 10'000}).find("too large") != std::string::npos);
-        QVERIFY(read(halab::gzip(std::string(std::size_t{30} * 1024 * 1024, ' '), 9)).find("1,000 times") !=
-            std::string::npos);
-        QVERIFY(read(log.substr(0, log.size() / 2)).find("damaged") != std::string::npos);
-        QVERIFY(read("BZh91AY&SY").find("bzip2 -d") != std::string::npos);
+        QVERIFY(read(log, {.filesMax = 1, .bytesMax = 10'000}).contains("too large"));
+        QVERIFY(read(halab::gzip(std::string(std::size_t{30} * 1024 * 1024, ' '), 9)).contains("1,000 times"));
+        QVERIFY(read(log.substr(0, log.size() / 2)).contains("damaged"));
+        QVERIFY(read("BZh91AY&SY").contains("bzip2 -d"));
     }
 
 private:

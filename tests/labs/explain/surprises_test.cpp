@@ -177,9 +177,7 @@ private Q_SLOTS:
         TracedLab lab;
         lab.setPagerFlag("answer.status", "503").runFor(2s).perform("stop", "app").runFor(10s);
         const auto reportText = joined(explain::writeText(lab.diagnose()), "\n");
-        QVERIFY2(
-            reportText.find("got no notification") != std::string::npos && reportText.find("503") != std::string::npos,
-            reportText.c_str());
+        QVERIFY2(reportText.contains("got no notification") && reportText.contains("503"), reportText.c_str());
     }
 
     static void diagnosesLastNotification()
@@ -203,8 +201,8 @@ private Q_SLOTS:
         const auto diagnosisText =
             explanation.diagnosis.summary + " " + explanation.diagnosis.details + " " + explanation.diagnosis.advice;
         QVERIFY2(explanation.cause == cause, explanationText.c_str());
-        QVERIFY2(diagnosisText.find(expectedText) != std::string::npos, explanationText.c_str());
-        QVERIFY2(diagnosisText.find(forbiddenText) == std::string::npos, explanationText.c_str());
+        QVERIFY2(diagnosisText.contains(expectedText), explanationText.c_str());
+        QVERIFY2(!diagnosisText.contains(forbiddenText), explanationText.c_str());
     }
 
     static void blamesTheKillAfterPowerFailure_data()
@@ -227,8 +225,7 @@ private Q_SLOTS:
         const auto& explanations = report.stories.front().explanations;
         QVERIFY2(explanations.size() == 3, reportText.c_str());
         QVERIFY2(explanations[0].cause == "not-connected", reportText.c_str());
-        QVERIFY2(explanations[1].diagnosis.summary.find(first + " had crashed or was killed") != std::string::npos,
-            reportText.c_str());
+        QVERIFY2(explanations[1].diagnosis.summary.contains(first + " had crashed or was killed"), reportText.c_str());
     }
 
     static void regroupedAlertWasNotCollectedBeforeTheReload()
@@ -251,7 +248,7 @@ private Q_SLOTS:
     {
         TracedLab lab("tcp-is-not-enough", 42);
         QCOMPARE(unexpectedCauses(lab.solveUpTo(2).diagnose()), std::string("gossip-lost"));
-        QVERIFY(joined(explain::writeText(lab.diagnose()), " ").find("does not see faults") != std::string::npos);
+        QVERIFY(joined(explain::writeText(lab.diagnose()), " ").contains("does not see faults"));
         QCOMPARE(unexpectedCauses(lab.solveUpTo(5).diagnose()), std::string("udp-blocked"));
     }
 
@@ -269,8 +266,7 @@ private Q_SLOTS:
             const auto text = test::formatExplanation(report, story, i);
             QVERIFY2(kinds == std::vector({explain::HistoryEventKind::Stopping, explain::HistoryEventKind::Started}),
                 text.c_str());
-            QVERIFY2(story.explanations[i].diagnosis.details.find("prometheus-1 had restarted") != std::string::npos,
-                text.c_str());
+            QVERIFY2(story.explanations[i].diagnosis.details.contains("prometheus-1 had restarted"), text.c_str());
         }
     }
 

@@ -38,8 +38,8 @@ private Q_SLOTS:
         QVERIFY2(story.explanations.size() == story.notifications.size() - 1, reportText.c_str());
         if (!cause.empty()) {
             QVERIFY2(story.explanations.front().cause == cause, reportText.c_str());
-            QVERIFY2(reportText.find("waited only 1 s for its turn, and team took 4 s to answer") != std::string::npos,
-                reportText.c_str());
+            QVERIFY2(
+                reportText.contains("waited only 1 s for its turn, and team took 4 s to answer"), reportText.c_str());
         }
     }
 
@@ -53,10 +53,10 @@ private Q_SLOTS:
         QCOMPARE(messages[0].member, std::string("am-1"));
         const auto interval = messages[1].at - messages[0].at;
         QVERIFY2(interval > 900ms && interval < 1200ms, reportText.c_str());
-        QVERIFY2(reportText.find("waited only 1 s for its turn, and the notification of am-1 was not delivered yet") !=
-                std::string::npos,
+        QVERIFY2(
+            reportText.contains("waited only 1 s for its turn, and the notification of am-1 was not delivered yet"),
             reportText.c_str());
-        QVERIFY2(reportText.find("has not answered yet") != std::string::npos, reportText.c_str());
+        QVERIFY2(reportText.contains("has not answered yet"), reportText.c_str());
     }
 
     /// In the exercise "ghost", one member flushes while the alert is still firing. That member sends its "firing"

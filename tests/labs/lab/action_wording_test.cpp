@@ -138,7 +138,7 @@ private Q_SLOTS:
         const auto valid = lt::load(labWithText("text")).value();
         auto action = halab::lab::findTextActions(text.toStdString()).at(0);
         halab::lab::resolveActionVariables(action, [](const std::string&) { return std::nullopt; });
-        QVERIFY(halab::lab::wordAction(action, valid).find("…") != std::string::npos);
+        QVERIFY(halab::lab::wordAction(action, valid).contains("…"));
     }
 };
 

@@ -75,9 +75,7 @@ private Q_SLOTS:
         for (const auto& part : findQuestion(guide, "seconds").latencyParts)
             names.push_back(part.text);
         const std::vector<std::string> knownStages{"scrape", "evaluation", "pending", "group wait"};
-        std::erase_if(names, [&](const auto& name) {
-            return std::find(knownStages.begin(), knownStages.end(), name) == knownStages.end();
-        });
+        std::erase_if(names, [&](const auto& name) { return !std::ranges::contains(knownStages, name); });
         QVERIFY2(names.size() >= 3 && names.back() == "group wait", lt::describe(**session).constData());
         QCOMPARE(findQuestion(guide, "seconds").latencyParts.back().duration, halab::Duration(2s));
     }

@@ -108,7 +108,7 @@ private Q_SLOTS:
     {
         int commands = 0;
         for (const auto& [kind, texts] : eventTemplates()) {
-            if (texts.text.find("{by}") == std::string_view::npos || kind == std::string_view(kind::nodeStopping))
+            if (!texts.text.contains("{by}") || kind == std::string_view(kind::nodeStopping))
                 continue; // for a stop, nodeStopped carries the command
             auto event = makeTestEvent(kind.data(), {{"by", std::string("student")}, {"file", std::string("am.yml")}});
             event.node = "am";

@@ -194,7 +194,7 @@ private:
             [&](const auto& captures) {
                 const auto state =
                     m_trace.stateOf(captures[1]) == "stopping" ? "running" : m_trace.stateOf(captures[1]);
-                const bool isPast = captures[0].find(" was ") != std::string::npos && captures[3] != "killed";
+                const bool isPast = captures[0].contains(" was ") && captures[3] != "killed";
                 return isPast ||
                     (state == captures[3] || (captures[3] == "stopped" && state == "killed")) == captures[2].empty();
             });
@@ -337,8 +337,7 @@ private:
             const bool hasPassed = check.verdict == halab::lab::ExerciseVerdict::Pass;
             if (hasPassed && !m_verifiedTexts.insert(check.id + check.text).second)
                 continue;
-            recordClaim(check.text.find("{{") == std::string::npos && check.text.find(" … ") == std::string::npos &&
-                    !check.text.starts_with("…"),
+            recordClaim(!check.text.contains("{{") && !check.text.contains(" … ") && !check.text.starts_with("…"),
                 "guide: whole", check.text);
             if (!hasPassed && check.questions.empty())
                 verifySentence(check.text);
@@ -364,7 +363,7 @@ private:
             checkArrivals.resize(judge->check().temporal.kind == halab::lab::Temporal::Kind::Count
                     ? checkArrivals.size()
                     : std::min<std::size_t>(1, checkArrivals.size()));
-            arrivals.insert(arrivals.end(), checkArrivals.begin(), checkArrivals.end());
+            arrivals.append_range(checkArrivals);
         }
         std::ranges::sort(arrivals, {}, &Event::id);
         const auto description = view.prompt + " " + view.actualAnswer;
@@ -380,8 +379,7 @@ private:
         verifyClaims(view.explanation, "prediction: cause", "@ found no entry from @(.*)", [&](const auto& captures) {
             return arrivals.size() == 2 && arrivals[0]->fieldText("from") == captures[2] &&
                 arrivals[1]->fieldText("from") == captures[1] && !m_trace.hadNflogEntry(*arrivals[0], *arrivals[1]) &&
-                (captures[3].find("was cut") == std::string::npos ||
-                    m_trace.isLinkCut(captures[2], captures[1], arrivals[1]->id));
+                (!captures[3].contains("was cut") || m_trace.isLinkCut(captures[2], captures[1], arrivals[1]->id));
         });
         verifyClaims(view.explanation, "prediction: cause", "@ found this notification", [&](const auto& captures) {
             return m_trace.findLast(

@@ -89,7 +89,7 @@ private Q_SLOTS:
         QVERIFY(lt::playSolved(**run, 60min));
         const auto forks = (*run)->snapshot().guide.forks;
         QCOMPARE(forks.size(), std::size_t(2));
-        QVERIFY(forks[1].description.find("3 s") != std::string::npos); // the value in the classroom timing
+        QVERIFY(forks[1].description.contains("3 s")); // the value in the classroom timing
         QVERIFY(!(*run)->tryFork(2));
     }
 
@@ -114,8 +114,7 @@ private Q_SLOTS:
             "finish: {text: The end., forks: [" + fork.toStdString() + "]}");
         const auto loaded = lt::load(text);
         QVERIFY(!loaded);
-        QVERIFY2(loaded.error().message.find(expectedText.toStdString()) != std::string::npos,
-            loaded.error().message.c_str());
+        QVERIFY2(loaded.error().message.contains(expectedText.toStdString()), loaded.error().message.c_str());
     }
 };
 

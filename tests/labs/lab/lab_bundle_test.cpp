@@ -92,7 +92,7 @@ private Q_SLOTS:
         QVERIFY(QFile::link(m_folder->filePath("private"), m_folder->filePath("a/" + name)));
         const auto lab = LabBundle::read(disk(), tempPath("a"));
         QVERIFY(!lab);
-        QVERIFY2(lab.error().message.find("outside the lab") != std::string::npos, lab.error().message.c_str());
+        QVERIFY2(lab.error().message.contains("outside the lab"), lab.error().message.c_str());
     }
 
     void rejectsInvalidFile_data()

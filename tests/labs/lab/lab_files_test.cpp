@@ -113,8 +113,7 @@ private Q_SLOTS:
         tree.createSymlink("conf", "home");
         const auto exercise = tree.load("../../conf/private.txt");
         QVERIFY(!exercise);
-        QVERIFY2(
-            exercise.error().message.find("is outside the lab") != std::string::npos, exercise.error().message.c_str());
+        QVERIFY2(exercise.error().message.contains("is outside the lab"), exercise.error().message.c_str());
     }
 
     void rejectsDeviceAsLabFile()
@@ -124,7 +123,7 @@ private Q_SLOTS:
         const auto machine = halab::makeMachineHost();
         const auto labs = halab::lab::listExercises(machine->host().disk(), tree.absolutePath("labs").toStdString());
         QCOMPARE(labs.size(), std::size_t(1));
-        QVERIFY2(labs[0].error.find("is not a text file") != std::string::npos, labs[0].error.c_str());
+        QVERIFY2(labs[0].error.contains("is not a text file"), labs[0].error.c_str());
     }
 
     void summaryFollowsChangedFiles()
@@ -161,8 +160,8 @@ private Q_SLOTS:
             lt::load(lt::with(lt::smallLab(), "    spare:", "    \"" + name + "\": {kind: receiver}\n    spare:"));
         QVERIFY2(exercise.has_value() == allowed, exercise ? "taken" : exercise.error().toString().c_str());
         if (!allowed)
-            QVERIFY2(exercise.error().toString().find("is not a valid node name") != std::string::npos,
-                exercise.error().toString().c_str());
+            QVERIFY2(
+                exercise.error().toString().contains("is not a valid node name"), exercise.error().toString().c_str());
     }
 
     void summarizesAccessBeforeOpening_data()

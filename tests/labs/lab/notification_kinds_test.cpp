@@ -17,7 +17,7 @@ class NotificationKindsTest : public QObject {
     static bool isConsistent(Kind kind, const halab::explain::NotificationExplanation& explanation)
     {
         const auto isOneOf = [&](std::initializer_list<std::string_view> causes) {
-            return std::ranges::find(causes, explanation.cause) != causes.end();
+            return std::ranges::contains(causes, explanation.cause);
         };
         switch (kind) {
         case Kind::Duplicate:

@@ -126,7 +126,7 @@ private Q_SLOTS:
         QCOMPARE(results[0].text, std::string("2 times without hook."));
         QCOMPARE(results[1].verdict, ExerciseVerdict::Pass);
         const auto step = m_session->runner().view().steps.front();
-        QVERIFY2(step.retryInstructions.find("“Try it”") != std::string::npos, step.retryInstructions.c_str());
+        QVERIFY2(step.retryInstructions.contains("“Try it”"), step.retryInstructions.c_str());
         QVERIFY(m_session->play());
         runFor(1s);
         results = rounds();

@@ -174,7 +174,7 @@ private Q_SLOTS:
         const auto text = session.snapshot().guide.finishText;
         const auto* const expectedText = isCut ? "cut the link from am-1 to am-2" : "changed the flags of am-2";
         QVERIFY2(text.starts_with("The end.\n\nBefore you began, the lab had "), text.c_str());
-        QVERIFY2(text.find(expectedText) != std::string::npos, text.c_str());
+        QVERIFY2(text.contains(expectedText), text.c_str());
         QVERIFY2(text.ends_with("and created a silence on am-1."), text.c_str());
         QVERIFY(session.world().runUntil([&] { return lab.showsCutLink() == isCut; }, 10s));
     }

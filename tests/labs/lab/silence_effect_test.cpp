@@ -82,7 +82,7 @@ private Q_SLOTS:
         for (const char* list : {"[]", "web", "[web]", "{job: web}"}) {
             const auto exercise =
                 loadLabWithCondition(QStringLiteral("am.silence: {at: am, covers_any: %1}").arg(list));
-            QVERIFY2(!exercise && exercise.error().toString().find("“covers_any” must be") != std::string::npos, list);
+            QVERIFY2(!exercise && exercise.error().toString().contains("“covers_any” must be"), list);
         }
     }
 };

@@ -236,7 +236,7 @@ private:
     {
         std::vector<TimelineBlock> out;
         for (const auto& row : reader.rows({}, period, until, display))
-            out.insert(out.end(), row.blocks.begin(), row.blocks.end());
+            out.append_range(row.blocks);
         return out;
     }
 

@@ -53,8 +53,8 @@ class StopPointsTest : public QObject {
             session->run(1, stopCondition);
             (void)runUntil([this] { return isPaused(); });
             const auto pauseEventId = session->snapshot().pause.event;
-            const auto found = std::find_if(
-                events.begin(), events.end(), [pauseEventId](const Event& e) { return e.id == pauseEventId; });
+            const auto found =
+                std::ranges::find_if(events, [pauseEventId](const Event& e) { return e.id == pauseEventId; });
             return found == events.end() ? Event() : *found;
         }
         void postSilence()

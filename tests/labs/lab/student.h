@@ -33,7 +33,7 @@ inline http::Request makeSilenceRequest(const std::string& alertNameRegex)
 /// "alertmanager-1", is returned as it is.
 inline std::string resolveReference(const halab::lab::Session& session, std::string text)
 {
-    if (!text.starts_with("{{") && text.find("{{") != std::string::npos)
+    if (!text.starts_with("{{") && text.contains("{{"))
         return halab::lab::resolveName(text, session.runner().evidence()).value_or(text);
     if (text.starts_with("{{") && text.ends_with("}}"))
         text = text.substr(2, text.size() - 4);
@@ -253,7 +253,7 @@ private:
         command.fault = "config.set";
         command.node = node.name;
         command.file = file->first;
-        if (file->second.find("route:") != std::string::npos && m_random.below(3) > 0) {
+        if (file->second.contains("route:") && m_random.below(3) > 0) {
             command.path = "route.group_wait";
             command.text = "45s";
         } else {

@@ -12,6 +12,7 @@
 #include <set>
 #include <string>
 #include <vector>
+#include <ranges>
 
 namespace halab::test::lab {
 
@@ -32,7 +33,7 @@ public:
     const Event* findLast(const std::set<std::string_view>& kinds, const std::string& node = {},
         const EventPredicate& predicate = {}) const
     {
-        const auto found = std::find_if(m_events.rbegin(), m_events.rend(), [&](const Event& event) {
+        const auto found = std::ranges::find_if(std::views::reverse(m_events), [&](const Event& event) {
             return (node.empty() || event.node == node) && kinds.contains(event.kind) &&
                 (!predicate || predicate(event));
         });
@@ -129,7 +130,7 @@ public:
             const auto alerts = std::to_string(event.fieldInteger("firing") + event.fieldInteger("resolved"));
             const auto matchesLabel = [&](const auto& label) {
                 const std::string& value = label.value.scalar;
-                const auto start = value.find("{{") == std::string::npos ? 0 : value.find("{{");
+                const auto start = !value.contains("{{") ? 0 : value.find("{{");
                 return hasLabel(event, label.key.scalar, value.substr(0, start) + resolve(value.substr(start)));
             };
             return event.id >= since && matches("receiver", event.node) &&
@@ -144,8 +145,8 @@ private:
     {
         const auto text = event.fieldText(name == "instance" ? "instances" : name);
         const auto pair = name + "=\"" + value + "\"";
-        return (name == "instance" ? text.find(value) != std::string::npos : text == value) ||
-            (event.fieldText("group") + event.fieldText("labels")).find(pair) != std::string::npos;
+        return (name == "instance" ? text.contains(value) : text == value) ||
+            (event.fieldText("group") + event.fieldText("labels")).contains(pair);
     }
     std::string sendReasonOf(const Event& arrival) const
     {

@@ -117,8 +117,7 @@ private Q_SLOTS:
         auto exercise = halab::lab::loadExercise(folder.disk, folder.path());
         QVERIFY(exercise.has_value());
         halab::lab::translate(folder.disk, "de", *exercise);
-        QVERIFY2(exercise->translationFault.find(expectedError.toStdString()) != std::string::npos,
-            exercise->translationFault.c_str());
+        QVERIFY2(exercise->translationFault.contains(expectedError.toStdString()), exercise->translationFault.c_str());
         QCOMPARE(exercise->shown("Stop it"), std::string("Stop it"));
     }
 
@@ -147,7 +146,7 @@ private Q_SLOTS:
         for (const auto& entry : missing)
             texts.push_back(entry.text);
         for (const char* expected : {"A small lab", "ten seconds", "two seconds", "the hook runs", "Stop it"})
-            QVERIFY2(std::ranges::find(texts, expected) != texts.end(), expected);
+            QVERIFY2(std::ranges::contains(texts, expected), expected);
         // The printed template is a valid translation file with empty entries.
         folder.write("lab.de.yaml", halab::lab::formatTranslationStubs(missing, "de", true));
         const auto loaded = halab::lab::loadTranslation(folder.disk, folder.path() + "/lab.yaml", "de");

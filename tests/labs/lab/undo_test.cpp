@@ -85,9 +85,7 @@ private Q_SLOTS:
                                     .text = "{replica: mine-" + node + "}"},
                 halab::lab::Actor::Student);
         };
-        const auto hasLabel = [&] {
-            return run->settings("prometheus-1").files.at(0).text.find("mine") != std::string::npos;
-        };
+        const auto hasLabel = [&] { return run->settings("prometheus-1").files.at(0).text.contains("mine"); };
         QVERIFY(addLabel("prometheus-1"));
         QVERIFY(run.restartWith(&halab::lab::LessonController::retryStep) && hasLabel());
         QVERIFY(addLabel("prometheus-2") && lt::act(*run, "reload", "prometheus-1") &&

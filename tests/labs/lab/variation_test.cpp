@@ -105,7 +105,7 @@ private Q_SLOTS:
             smallLabWithSlider("{title: A, at: hook, flag: answer.delay, values: [1s, 2s], do: [{resume: hook}]}"));
         const auto rejected = runVariation({.labFolder = folder.path(), .sliderValueIndex = 0});
         QVERIFY(!rejected);
-        QVERIFY2(rejected.error().message.find("hook") != std::string::npos, rejected.error().message.c_str());
+        QVERIFY2(rejected.error().message.contains("hook"), rejected.error().message.c_str());
         QVERIFY(!runVariation({.labFolder = folder.path(), .sliderValueIndex = 2}));
         QVERIFY(!runVariation({.labFolder = folder.path(), .index = 1, .sliderValueIndex = 0}));
         QVERIFY(!runVariation({.labFolder = folder.path()}));
@@ -147,8 +147,7 @@ private Q_SLOTS:
             lt::load(smallLabWithSlider(lt::with(slider, oldText.toStdString(), newText.toStdString())));
         QVERIFY(!loaded);
         QVERIFY(loaded.error().line > 0);
-        QVERIFY2(loaded.error().message.find(expectedText.toStdString()) != std::string::npos,
-            loaded.error().message.c_str());
+        QVERIFY2(loaded.error().message.contains(expectedText.toStdString()), loaded.error().message.c_str());
     }
 };
 

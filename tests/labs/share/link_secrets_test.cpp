@@ -93,7 +93,7 @@ private Q_SLOTS:
         QVERIFY2(!shown.contains("hush", Qt::CaseInsensitive) && shown.contains(preservedText), cleaned.c_str());
         QVERIFY(!redactor.removals().empty());
         for (const auto& line : redactor.removals())
-            QVERIFY2(line.starts_with(name.toStdString()) && line.find("hush") == std::string::npos, line.c_str());
+            QVERIFY2(line.starts_with(name.toStdString()) && !line.contains("hush"), line.c_str());
         if (name.endsWith(".yml") && yaml::load(text.toStdString(), "", yaml::Dialect::GoV2))
             QVERIFY2(yaml::load(cleaned, "", yaml::Dialect::GoV2), cleaned.c_str());
         QCOMPARE(Redactor().redactFile(name.toStdString(), cleaned), cleaned);

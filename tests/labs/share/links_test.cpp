@@ -214,7 +214,7 @@ private Q_SLOTS:
         QFETCH(const QByteArray, text);
         QFETCH(const QString, error);
         const auto message = openError(text.toStdString());
-        QVERIFY2(message.find(error.toStdString()) != std::string::npos, message.c_str());
+        QVERIFY2(message.contains(error.toStdString()), message.c_str());
     }
 
     void replayStopsWhenBudgetIsExhausted()
@@ -358,9 +358,9 @@ private Q_SLOTS:
         const auto created = test::makeLinkOrAbort(draft);
         const auto parsed = share::decodeLink(created.fragment).value();
         const auto allText = toJson(parsed.journal) + parsed.files.at("am.yml") + joined(created.removals);
-        QVERIFY2(allText.find("hush") == std::string::npos, allText.c_str());
+        QVERIFY2(!allText.contains("hush"), allText.c_str());
         QCOMPARE(created.removals.size(), 8U);
-        QVERIFY(share::describeLink(parsed).find("smtp_auth_password: removed") != std::string::npos);
+        QVERIFY(share::describeLink(parsed).contains("smtp_auth_password: removed"));
         QCOMPARE(openLink(created.fragment).value().traceDigest, parsed.traceDigest);
     }
 
@@ -382,7 +382,7 @@ private Q_SLOTS:
         const auto link = share::decodeLink(created.fragment).value();
         QVERIFY2(link.finding.headline.starts_with("When alertmanager-1 is killed: "), link.finding.headline.c_str());
         QVERIFY(!link.finding.story.empty() && !created.removals.empty());
-        QVERIFY(joined(link.files, "", &share::LinkFiles::value_type::second).find("s3cr3t") == std::string::npos);
+        QVERIFY(!joined(link.files, "", &share::LinkFiles::value_type::second).contains("s3cr3t"));
         const auto replayed = openLink(created.fragment).value();
         QCOMPARE(replayed.traceDigest, link.traceDigest);
         QCOMPARE(lab::readRecording(replayed.recording).value().length(), link.until.at);
@@ -422,8 +422,7 @@ private Q_SLOTS:
                 replayed->journal, replayed->position, {.labFolder = test::sampleLinkLabsDir() + "/silence-sync"});
             QCOMPARE(std::ranges::count(run.value()->runner().view().steps, true, &lab::StepView::solved), 4);
         }
-        QVERIFY2(share::describeLink(link).find(expectedText.toStdString()) != std::string::npos,
-            share::describeLink(link).c_str());
+        QVERIFY2(share::describeLink(link).contains(expectedText.toStdString()), share::describeLink(link).c_str());
     }
 };
 

@@ -25,7 +25,7 @@ public:
         event.kind = kind;
         event.fields = {{"group", std::string(R"({}:{job="app"})")}, {"receiver", std::string("team")},
             {"integration", integration}};
-        event.fields.insert(event.fields.end(), extraFields.begin(), extraFields.end());
+        event.fields.append_range(extraFields);
         return deliveries.onEvent(event);
     }
     DeliveryTracker::EventContext feedSend(const char* integration, const char* to)

@@ -34,8 +34,8 @@ public:
         qsizetype count(const QByteArrayList& words) const
         {
             const auto lines = log().split('\n');
-            return std::count_if(lines.begin(), lines.end(), [&](const QByteArray& line) {
-                return std::all_of(words.begin(), words.end(), [&](const auto& word) { return line.contains(word); });
+            return std::ranges::count_if(lines, [&](const QByteArray& line) {
+                return std::ranges::all_of(words, [&](const auto& word) { return line.contains(word); });
             });
         }
         bool logContains(const char* text) const { return log().contains(text); }
@@ -91,7 +91,7 @@ public:
     /// Returns true if both members are ready and see each other.
     bool hasFormedCluster() const
     {
-        return std::all_of(m_members.begin(), m_members.end(), [](const Member& member) {
+        return std::ranges::all_of(m_members, [](const Member& member) {
             const auto cluster = http(member.webPort, "GET", "/api/v2/status").json()["cluster"];
             return cluster["status"].toString() == "ready" && cluster["peers"].toArray().size() == 2;
         });

@@ -57,9 +57,8 @@ class IncidentProofsTest : public QObject {
             request.path = "/api/v1/query";
             request.query = "query=" + halab::queryEscape(expression);
             std::optional<bool> isFound;
-            session.request(node, request, 3s, [&](const auto& response) {
-                isFound = response && response->body.find(R"("metric")") != std::string::npos;
-            });
+            session.request(node, request, 3s,
+                [&](const auto& response) { isFound = response && response->body.contains(R"("metric")"); });
             session.world().runUntil([&] { return isFound.has_value(); }, 1min);
             return isFound.value_or(false);
         });

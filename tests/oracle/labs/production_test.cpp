@@ -266,7 +266,7 @@ class ProductionTest : public QObject {
         QVERIFY2(posted.code == 0, posted.err.constData());
         const auto hasGhost = [this](std::size_t index) {
             const auto alerts = fetchApiList(index, "alerts");
-            return std::any_of(alerts.begin(), alerts.end(),
+            return std::ranges::any_of(alerts,
                 [](const auto& alert) { return alert.toObject()["labels"].toObject()["alertname"] == "Ghost"; });
         };
         QVERIFY(hasGhost(0) && hasGhost(1) && hasGhost(2));

@@ -12,6 +12,9 @@
 #include <QProcess>
 #include <QRegularExpression>
 
+#include <algorithm>
+#include <ranges>
+
 using namespace std::chrono_literals;
 namespace lt = halab::test::lab;
 
@@ -52,7 +55,7 @@ class TryCommandsTest : public QObject {
         auto& session = **opened;
         const auto& steps = session.exercise().steps;
         const auto hasCommand = [](const halab::lab::Step& step) { return !step.tryCommand.empty(); };
-        const auto stepCount = steps.rend() - std::find_if(steps.rbegin(), steps.rend(), hasCommand);
+        const auto stepCount = steps.rend() - std::ranges::find_if(std::views::reverse(steps), hasCommand);
         const auto waitFor = [&](const std::function<bool()>& done) {
             session.run(halab::lab::findSkippingSpeed(session.exercise()), halab::lab::RunUntil::Nothing);
             return session.world().runUntil(done, 10min);

@@ -24,9 +24,9 @@ class SituationsTest : public QObject {
         for (std::size_t i = 0; i < m_situations.size(); ++i) {
             const auto& situation = m_situations[i];
             out += "- job_name: " + situation.name + "\n  params: {who: ['{who}']}\n" + situation.jobYaml;
-            if (situation.jobYaml.find("metrics_path") == std::string::npos)
+            if (!situation.jobYaml.contains("metrics_path"))
                 out += "  metrics_path: /" + std::to_string(i) + "\n";
-            if (situation.jobYaml.find("static_configs") == std::string::npos)
+            if (!situation.jobYaml.contains("static_configs"))
                 out += "  static_configs: [{targets: ['127.0.0.1:" + std::to_string(m_server.port()) + "']}]\n";
         }
         return QByteArray::fromStdString(out);

@@ -103,7 +103,7 @@ inline void sendJobAlertUpdates(PairScenario& scenario)
 inline bool haveFailingJobsGivenUp(const PairScenario& scenario)
 {
     const QByteArrayList jobs{"never", "gone", "rejected"};
-    return std::all_of(jobs.begin(), jobs.end(), [&](const auto& job) {
+    return std::ranges::all_of(jobs, [&](const auto& job) {
         return scenario.pair.count({"Notify for alerts failed", job + "/webhook[0]"}) > 0;
     });
 }
@@ -121,14 +121,14 @@ inline std::unique_ptr<PairScenario> makeManyJobsScenario()
         "they have notified once",
         [&scenario] {
             const QByteArrayList jobs{"balanced", "resolved", "grown"};
-            return std::all_of(jobs.begin(), jobs.end(),
-                [&](const auto& job) { return countAcceptedJobNotifications(scenario, job) == 1; });
+            return std::ranges::all_of(
+                jobs, [&](const auto& job) { return countAcceptedJobNotifications(scenario, job) == 1; });
         },
         [&scenario] { sendJobAlertUpdates(scenario); });
     scenario.when("all notifications have come", [&scenario] {
         const auto expectations = jobExpectations();
         return haveFailingJobsGivenUp(scenario) &&
-            std::all_of(expectations.begin(), expectations.end(), [&](const JobExpectation& expectation) {
+            std::ranges::all_of(expectations, [&](const JobExpectation& expectation) {
                 return countAcceptedJobNotifications(scenario, expectation.job) >= expectation.acceptedCount;
             });
     });

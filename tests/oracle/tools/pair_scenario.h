@@ -90,8 +90,7 @@ inline void runScenarios(const std::vector<std::unique_ptr<PairScenario>>& scena
         [&] {
             for (const auto& scenario : scenarios)
                 scenario->runReadySteps();
-            return std::all_of(
-                scenarios.begin(), scenarios.end(), [](const auto& scenario) { return scenario->isFinished(); });
+            return std::ranges::all_of(scenarios, [](const auto& scenario) { return scenario->isFinished(); });
         },
         timeoutMs);
     for (const auto& scenario : scenarios)

@@ -131,7 +131,7 @@ private Q_SLOTS:
             "c.yml", *findRelease("0.33"));
         QVERIFY2(config, config ? "" : config.error().message.c_str());
         const auto text = printConfig(*config);
-        const auto has = [&](const char* part) { return text.find(part) != std::string::npos; };
+        const auto has = [&](const char* part) { return text.contains(part); };
         QVERIFY2(has("  smtp_require_tls: true\n  smtp_tls_config:\n    insecure_skip_verify: false\n  slack_app_url: "
                      "https://slack.com/api/chat.postMessage\n  pagerduty_url: "),
             text.c_str());

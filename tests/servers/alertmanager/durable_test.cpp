@@ -175,12 +175,11 @@ private Q_SLOTS:
 
         const auto createResponse = fixture.postSilence(version.toStdString());
         QCOMPARE(createResponse.status, version == "v2" ? 400 : 500);
-        QVERIFY2(createResponse.body.find("no space left on device") != std::string::npos, createResponse.body.c_str());
+        QVERIFY2(createResponse.body.contains("no space left on device"), createResponse.body.c_str());
         const auto deleteResponse = fixture.request("DELETE", "/api/" + version.toStdString() + "/silence/" + id);
         QCOMPARE(deleteResponse.status, 500);
         QCOMPARE(fixture.silenceStates(), std::string("active")); // The existing silence is unchanged.
-        QVERIFY(std::ranges::find(fixture.logMessages, "Changes could not be stored and were taken back") !=
-            fixture.logMessages.end());
+        QVERIFY(std::ranges::contains(fixture.logMessages, "Changes could not be stored and were taken back"));
 
         fixture.host.faults.failsAt = halab::test::FaultyDisk::never; // there is space again
         QCOMPARE(fixture.postSilence(version.toStdString()).status, 200);

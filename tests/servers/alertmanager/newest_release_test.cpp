@@ -46,10 +46,7 @@ class NewestAlertmanagerTest : public QObject {
         }
     };
 
-    static bool containsText(const std::string& text, const std::string& part)
-    {
-        return text.find(part) != std::string::npos;
-    }
+    static bool containsText(const std::string& text, const std::string& part) { return text.contains(part); }
 
 private Q_SLOTS:
     static void rendersRouteLabels_data()

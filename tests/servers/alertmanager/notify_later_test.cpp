@@ -256,7 +256,7 @@ private Q_SLOTS:
             world.answers["/rest/api/2/issue"] = {.status = 200, .headers = {}, .body = R"({"transitions":[]})"};
             const auto actual = formatOutcome(world.send({NotifyWorld::alert("a", true)}));
             QVERIFY2(actual.contains(expectedOutcome), qPrintable(actual));
-            QVERIFY2(world.requests.at(0).body.find(query) != std::string::npos, world.requests.at(0).body.c_str());
+            QVERIFY2(world.requests.at(0).body.contains(query), world.requests.at(0).body.c_str());
         }
     }
 

@@ -165,7 +165,7 @@ private Q_SLOTS:
         const auto metricsText = lab.sendRequest("alertmanager-1", "GET", "/metrics").body;
         for (const char* line : {"alertmanager_alerts_limited_total 1\n", "alertmanager_alerts_per_alert_limit 2\n",
                  "alertmanager_alerts{state=\"unprocessed\"} 2\n", "alertmanager_silences_state_size 2\n"})
-            QVERIFY2(metricsText.find(line) != std::string::npos, line);
+            QVERIFY2(metricsText.contains(line), line);
     }
 
     /// The error for a flag of a later release names the release that introduced it.

@@ -138,8 +138,7 @@ private Q_SLOTS:
         fixture.runFor(seconds{50});
         const auto decisions = fixture.eventsOfKind(kind::decision, "alertmanager-2");
         QVERIFY(!decisions.empty());
-        QVERIFY2(
-            decisions.front().text.find("alertmanager-1 already sent the same reminder 15 s ago") != std::string::npos,
+        QVERIFY2(decisions.front().text.contains("alertmanager-1 already sent the same reminder 15 s ago"),
             decisions.front().text.c_str());
     }
 
@@ -182,7 +181,7 @@ private Q_SLOTS:
         fixture.runFor(seconds{1});
         for (const auto& decision : fixture.eventsOfKind(kind::decision))
             if (decision.fieldText("group") == "{}:{job=\"web\"}")
-                QCOMPARE(decision.text.find("It is not inhibited, although") != std::string::npos, release == "0.33");
+                QCOMPARE(decision.text.contains("It is not inhibited, although"), release == "0.33");
         node.putAlert(firstSource, seconds{4});
         recordState();
         QCOMPARE(observedStates.join(' '), states);

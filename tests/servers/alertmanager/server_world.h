@@ -136,8 +136,7 @@ struct AlertmanagerFixture {
     std::vector<Event> eventsOfKind(std::string_view kind) const
     {
         std::vector<Event> found;
-        std::copy_if(events.begin(), events.end(), std::back_inserter(found),
-            [&](const Event& event) { return event.kind == kind; });
+        std::ranges::copy_if(events, std::back_inserter(found), [&](const Event& event) { return event.kind == kind; });
         return found;
     }
 };

@@ -89,7 +89,7 @@ private Q_SLOTS:
         const auto& traits = *prometheus::findRelease("3.5");
         const auto config = prometheus::loadConfigFile(disk, "etc/p.yml", traits);
         if (!config) {
-            QVERIFY2(!error.isEmpty() && config.error().message.find(error.toStdString()) != std::string::npos,
+            QVERIFY2(!error.isEmpty() && config.error().message.contains(error.toStdString()),
                 config.error().message.c_str());
             return;
         }
@@ -98,7 +98,7 @@ private Q_SLOTS:
         const auto& job = config->scrapeConfigs[1];
         QCOMPARE(job.scrapeInterval, Duration(std::chrono::seconds{7}));
         QCOMPARE(job.discoveries.files.at(0).files.at(0), std::string("etc/jobs/t.json"));
-        QVERIFY(prometheus::printConfig(*config, traits).find("job_name: b") == std::string::npos);
+        QVERIFY(!prometheus::printConfig(*config, traits).contains("job_name: b"));
     }
 
     /// The server must log a warning if an external label contains an unexpanded variable such as ${HOSTNAME}.
@@ -134,7 +134,7 @@ private Q_SLOTS:
             QVERIFY(modern.prometheus("p",
                 {{"prometheus.yml", "\nglobal: {external_labels: {replica: \"" + value.toStdString() + "\"}}\n"}},
                 options));
-            QVERIFY(modern.data("p", "/api/v1/status/config")["yaml"].text().find("replica: p") != std::string::npos);
+            QVERIFY(modern.data("p", "/api/v1/status/config")["yaml"].text().contains("replica: p"));
         }
         const auto* logEvent = bench.find(kind::log, "label", "replica");
         QCOMPARE(logEvent != nullptr && logEvent->fieldText("level") == "warn", expectsWarning);

@@ -58,7 +58,7 @@ private Q_SLOTS:
         bench.bench.pass(5s);
         QCOMPARE(bench.targets().size(), 3);
         QVERIFY(bench.bench.find(kind::discoveryFailed, "error", "unexpected end of JSON input"));
-        QVERIFY(bench.metrics.write().find("prometheus_sd_file_read_errors_total 1\n") != std::string::npos);
+        QVERIFY(bench.metrics.write().contains("prometheus_sd_file_read_errors_total 1\n"));
 
         // Emptying or removing a file removes its targets.
         QVERIFY(bench.host().disk().replace("targets/a.json", noTargetsJson));
@@ -163,7 +163,7 @@ private Q_SLOTS:
         bench.bench.pass(10s);
         QVERIFY(bench.bench.find(kind::discoveryFailed, "error", "unsupported content type \"text/html\""));
         QCOMPARE(bench.targets(), expected);
-        QVERIFY(bench.metrics.write().find("prometheus_sd_http_failures_total 2\n") != std::string::npos);
+        QVERIFY(bench.metrics.write().contains("prometheus_sd_http_failures_total 2\n"));
 
         page.contentType = "application/json";
         bench.bench.pass(15s);

@@ -40,12 +40,11 @@ public:
         m_server = std::move(
             *http::Server::listen(host, {{}, 6443}, [this](const http::Request& request, http::Responder responder) {
                 requestedUrls.push_back(request.path + "?" + percentDecode(request.query));
-                if (request.query.find("watch=true") != std::string::npos) {
+                if (request.query.contains("watch=true")) {
                     m_watches.push_back(std::move(responder));
                     return;
                 }
-                if (!forbiddenNamespace.empty() &&
-                    request.path.find("/namespaces/" + forbiddenNamespace + "/") != std::string::npos)
+                if (!forbiddenNamespace.empty() && request.path.contains("/namespaces/" + forbiddenNamespace + "/"))
                     return respond(responder, 403, R"({"message": "pods is forbidden"})");
                 respond(responder, listStatus, podListTemplate.arg(QString::fromStdString(pods)).toStdString());
             }));
@@ -111,7 +110,7 @@ private Q_SLOTS:
         QCOMPARE(api.requestedUrls[0],
             std::string(
                 "/api/v1/namespaces/shop/pods?fieldSelector=status.phase=Running&labelSelector=app=cart&limit=500"));
-        QVERIFY(api.requestedUrls[1].find("resourceVersion=7") != std::string::npos);
+        QVERIFY(api.requestedUrls[1].contains("resourceVersion=7"));
 
         api.finishWatch(
             watchLine("ADDED", podJson("cart-2", "10.0.0.2")) + watchLine("DELETED", podJson("cart-1", "10.0.0.1")));

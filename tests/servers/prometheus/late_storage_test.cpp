@@ -89,8 +89,7 @@ private Q_SLOTS:
         openStorage(0s); // replayed even if out-of-order samples are no longer accepted
         QCOMPARE(sampleCount(), std::size_t(4));
         QCOMPARE(appendSample(now - 10 * oneMinuteMs - 1), tsdb::AppendOutcome::OutOfOrder);
-        QVERIFY(m_metrics->write().find("prometheus_tsdb_head_out_of_order_samples_appended_total 3\n") !=
-            std::string::npos);
+        QVERIFY(m_metrics->write().contains("prometheus_tsdb_head_out_of_order_samples_appended_total 3\n"));
     }
 
     void createsNoWblWithoutWindow()

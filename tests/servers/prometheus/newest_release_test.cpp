@@ -143,7 +143,7 @@ private Q_SLOTS:
         bench.pass(31s);
         QCOMPARE(effectiveRetention(), std::string("2d"));
         QVERIFY(bench.find(kind::log, "duration", "2d"));
-        QVERIFY(bench.data("p", "/api/v1/status/config")["yaml"].text().find("      time: 2d\n") != std::string::npos);
+        QVERIFY(bench.data("p", "/api/v1/status/config")["yaml"].text().contains("      time: 2d\n"));
         QCOMPARE(bench.data("p", "/api/v1/status/flags")["storage.tsdb.retention.size"].text(), std::string("512MiB"));
         options.like = "3.5";
         QVERIFY(!prometheus::checkRelease(options));

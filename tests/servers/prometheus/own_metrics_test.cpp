@@ -105,8 +105,7 @@ private Q_SLOTS:
                 release, {{"prometheus.yml", config}, {"rules.yml", own_metrics::templatedAlertRules}}, like(release));
             QVERIFY2(started.has_value(), started ? "" : started.error().message.c_str());
             bench.pass(10s);
-            const bool isExposed =
-                bench.ask(release, "/metrics").body.find("\n" + family.toStdString()) != std::string::npos;
+            const bool isExposed = bench.ask(release, "/metrics").body.contains("\n" + family.toStdString());
             QCOMPARE(isExposed, number >= since);
         }
     }
@@ -144,7 +143,7 @@ private Q_SLOTS:
                 like(release));
             QVERIFY2(started.has_value(), started ? "" : started.error().message.c_str());
             const auto isExposed = [&, node = release] {
-                return bench.ask(node, "/metrics").body.find("\n" + series.toStdString() + " ") != std::string::npos;
+                return bench.ask(node, "/metrics").body.contains("\n" + series.toStdString() + " ");
             };
             bench.pass(12s);
             QVERIFY(isExposed());

@@ -108,8 +108,8 @@ private Q_SLOTS:
             "b}]}");
         const Page& third = bench.page("third", 9093, "");
         bench.pass(15s);
-        QVERIFY(third.requests.at(0).body.find("site") != std::string::npos);
-        QVERIFY(bench.healthy.requests.at(0).body.find("site") == std::string::npos);
+        QVERIFY(third.requests.at(0).body.contains("site"));
+        QVERIFY(!bench.healthy.requests.at(0).body.contains("site"));
     }
 
     /// When a reload removes a hanging Alertmanager, Prometheus first drains that Alertmanager's queue. Meanwhile the
@@ -125,7 +125,7 @@ private Q_SLOTS:
         QCOMPARE(bench.healthy.requests.size(), std::size_t{2});
         QVERIFY(bench.find(kind::alertFiring, "alertname", "A2") && !bench.find(kind::alertFiring, "alertname", "A3"));
         bench.pass(4s);
-        QVERIFY(bench.healthy.requests.at(2).body.find("A2") != std::string::npos);
+        QVERIFY(bench.healthy.requests.at(2).body.contains("A2"));
         QVERIFY(bench.find(kind::alertFiring, "alertname", "A5"));
         QCOMPARE(bench.metric("notifications_dropped_total", "slow"), -1);
     }

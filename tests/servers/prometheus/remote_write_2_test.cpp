@@ -156,7 +156,7 @@ private Q_SLOTS:
                            .addSeries(seriesLabels("5"), {{m_now, 1}})
                            .serialize()),
             "400 1/0 out of bounds: timestamp is too far in the future for series {__name__=\"m\", x=\"4\"}");
-        QVERIFY(instantQuery("count(m)").find("\"4\"]") != std::string::npos); // 1, 2, 3 and 5
+        QVERIFY(instantQuery("count(m)").contains("\"4\"]")); // 1, 2, 3 and 5
     }
 
     void validatesLabels()
@@ -214,7 +214,7 @@ private Q_SLOTS:
         QCOMPARE(writeV1(wire::series(seriesLabels("2"), {{m_now, 1}}) +
                      wire::series(seriesLabels("3"), {{m_now + 3'600'000, 1}})),
             "400 out of bounds: timestamp is too far in the future\n");
-        QVERIFY(instantQuery("count(m)").find("\"1\"]") != std::string::npos);
+        QVERIFY(instantQuery("count(m)").contains("\"1\"]"));
     }
 
     static wire::Labels replicaLabels(const std::string& replica)
@@ -244,8 +244,8 @@ private Q_SLOTS:
         QCOMPARE(send("b"), "204");
         QCOMPARE(send("a"), "202");
         const auto stored = instantQuery("m");
-        QVERIFY2(stored.find("__replica__") == std::string::npos, stored.c_str());
-        QVERIFY(stored.find("\"cluster\":\"c\"") != std::string::npos);
+        QVERIFY2(!stored.contains("__replica__"), stored.c_str());
+        QVERIFY(stored.contains("\"cluster\":\"c\""));
     }
 
     /// With a state file, a restart changes neither the elected replica nor the time of the failover. Without the file,
@@ -296,9 +296,9 @@ private Q_SLOTS:
                         "204 1/0");
         const auto stored = instantQuery("count_over_time(m[2m])");
         const auto seriesCount = instantQuery("count(m)");
-        QVERIFY2(seriesCount.find("\"1\"]") != std::string::npos, seriesCount.c_str());
-        QVERIFY2(stored.find("replica") == std::string::npos, stored.c_str());
-        QVERIFY2(stored.find("\"19\"]") != std::string::npos, stored.c_str()); // 5 of a, then those of b
+        QVERIFY2(seriesCount.contains("\"1\"]"), seriesCount.c_str());
+        QVERIFY2(!stored.contains("replica"), stored.c_str());
+        QVERIFY2(stored.contains("\"19\"]"), stored.c_str()); // 5 of a, then those of b
         QCOMPARE(
             m_bench->ask("p", "/api/v1/labels").body, std::string("{\"status\":\"success\",\"data\":[\"__name__\"]}"));
     }

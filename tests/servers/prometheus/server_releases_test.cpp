@@ -80,7 +80,7 @@ private Q_SLOTS:
         const auto config = [&] { return bench.data("p", "/api/v1/status/config")["yaml"].text(); };
         QVERIFY(disk.replace("prometheus.yml", std::string(pageScrapeConfig) + "rule_files: [r.yml]\n"));
         bench.pass(12s);
-        QVERIFY(config().find("r.yml") != std::string::npos);
+        QVERIFY(config().contains("r.yml"));
         QVERIFY(disk.replace("r.yml", "groups: [{name: g, rules: [{record: b, expr: a}]}]\n"));
         bench.pass(12s);
         QCOMPARE(bench.data("p", "/api/v1/rules")["groups"].size(), std::size_t(1));
@@ -147,7 +147,7 @@ private Q_SLOTS:
         bench.pass(1s);
         subscribe(2);
         const auto page = bench.ask("p", "/metrics").body;
-        QVERIFY(page.find("\nprometheus_api_notification_active_subscribers 2\n") != std::string::npos);
+        QVERIFY(page.contains("\nprometheus_api_notification_active_subscribers 2\n"));
 
         bool hasStopped = false;
         bench.nodes["p"]->stop([&] { hasStopped = true; });

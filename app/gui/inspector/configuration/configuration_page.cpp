@@ -34,8 +34,8 @@ QString configFileName(const QString& path) { return path.section(u'/', -1); }
 bool isMainConfigFile(const NodeConfigDraft& draft, const QString& path)
 {
     const auto& flags = draft.flags();
-    return std::any_of(flags.begin(), flags.end(),
-        [&](const FlagText& flag) { return flag.name == u"config.file" && flag.value == path; });
+    return std::ranges::any_of(
+        flags, [&](const FlagText& flag) { return flag.name == u"config.file" && flag.value == path; });
 }
 
 QString flagValue(const NodeConfigDraft& draft, const QString& flag)

@@ -79,7 +79,7 @@ QList<EditorFinding> DraftLinter::mergeFindings(
         return findings; // Lint findings wait until the file loads.
     for (const auto& finding : m_fileFindings.value({node, file.path}))
         // Avoid a duplicate message on this line.
-        if (std::ranges::find(validationFindings, finding.line, &EditorFinding::line) == validationFindings.end()) {
+        if (!std::ranges::contains(validationFindings, finding.line, &EditorFinding::line)) {
             findings << finding;
             if (m_isExercise) {
                 findings.back().repair.reset(); // A one-click fix would teach nothing.

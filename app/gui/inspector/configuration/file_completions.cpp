@@ -139,7 +139,7 @@ FileCompletions fileCompletions(const ConfigFileInput& file, int line, int colum
         if (const int rank = matchRank(candidate.text, yamlContext.prefix);
             rank >= 0 && candidate.text != yamlContext.prefix)
             ranked << std::pair(rank, candidate);
-    std::stable_sort(ranked.begin(), ranked.end(), [](const auto& a, const auto& b) { return a.first < b.first; });
+    std::ranges::stable_sort(ranked, [](const auto& a, const auto& b) { return a.first < b.first; });
     for (const auto& candidate : ranked)
         found.candidates << candidate.second;
     return found;

@@ -263,7 +263,7 @@ void FileEditor::offerCompletions()
     m_activeCompletions = m_completionProvider(cursor.blockNumber(), cursor.positionInBlock());
     const auto& expression = m_activeCompletions.expression;
     const bool isComplete = !expression &&
-        std::any_of(m_activeCompletions.candidates.begin(), m_activeCompletions.candidates.end(),
+        std::ranges::any_of(m_activeCompletions.candidates,
             [&](const Completion& candidate) { return candidate.text.trimmed() == m_activeCompletions.prefix; });
     const bool isStarted = !m_activeCompletions.prefix.isEmpty() || (expression && expression->expectsToken);
     if (m_activeCompletions.candidates.isEmpty() || (!isCompletionRequested() && (!isStarted || isComplete)))

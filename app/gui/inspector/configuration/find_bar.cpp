@@ -154,7 +154,7 @@ void FindBar::goToMatch(int direction)
     if (m_matches.isEmpty())
         return;
     const auto cursor = m_editor.textCursor();
-    const bool isAtMatch = std::any_of(m_matches.begin(), m_matches.end(), [&](const QTextCursor& match) {
+    const bool isAtMatch = std::ranges::any_of(m_matches, [&](const QTextCursor& match) {
         return match.selectionStart() == cursor.selectionStart() && match.selectionEnd() == cursor.selectionEnd();
     });
     const int from = cursor.selectionStart() + (isAtMatch && direction > 0 ? 1 : 0);

@@ -99,7 +99,7 @@ FlagRow* FlagList::addRow(const FlagText& flag)
     connect(row, &FlagRow::removeRequested, this, [this, row] {
         const auto name = row->flag().name;
         const auto isSame = [&](const FlagRow* candidate) { return candidate->flag().name == name; };
-        if (m_showsUnsetFlags && std::count_if(m_rows.begin(), m_rows.end(), isSame) == 1)
+        if (m_showsUnsetFlags && std::ranges::count_if(m_rows, isSame) == 1)
             return row->valueField()->clear(); // Every known flag keeps a row.
         m_rows.removeOne(row);
         row->hide();
@@ -121,7 +121,7 @@ void FlagList::rebuild(const QList<FlagText>& flags)
     }
     if (m_showsUnsetFlags)
         for (const auto& name : m_knownFlags.keys())
-            if (std::none_of(flags.begin(), flags.end(), [&](const FlagText& flag) { return flag.name == name; }))
+            if (std::ranges::none_of(flags, [&](const FlagText& flag) { return flag.name == name; }))
                 addRow({name, {}});
     updateLayout();
 }

@@ -302,7 +302,7 @@ QList<KnownKey> knownKeys(lab::NodeKind kind, bool isMainConfig, const QStringLi
             : isMainConfig                                      ? QStringLiteral("prometheus")
                                                                 : QStringLiteral("rules"));
     for (const auto& step : path) {
-        const auto found = std::find_if(keys.begin(), keys.end(), [&](const KnownKey& key) { return key.key == step; });
+        const auto found = std::ranges::find_if(keys, [&](const KnownKey& key) { return key.key == step; });
         if (found == keys.end() || found->childBlock.isEmpty())
             return {};
         keys = keysOfBlock(QString(found->childBlock));

@@ -38,7 +38,7 @@ SelectedLines selectedLines(const QTextCursor& cursor)
 
 int leadingWhitespaceLength(const QString& line)
 {
-    const auto text = std::find_if(line.begin(), line.end(), [](QChar c) { return !c.isSpace(); });
+    const auto text = std::ranges::find_if(line, [](QChar c) { return !c.isSpace(); });
     return int(text - line.begin());
 }
 
@@ -70,8 +70,8 @@ void toggleComments(const QTextCursor& cursor)
     if (nonEmptyLines.isEmpty())
         return;
     const auto indent = [](const QTextBlock& line) { return leadingWhitespaceLength(line.text()); };
-    const bool areComments = std::all_of(nonEmptyLines.begin(), nonEmptyLines.end(),
-        [&](const QTextBlock& line) { return line.text()[indent(line)] == u'#'; });
+    const bool areComments =
+        std::ranges::all_of(nonEmptyLines, [&](const QTextBlock& line) { return line.text()[indent(line)] == u'#'; });
     const int column = indent(std::ranges::min(nonEmptyLines, {}, indent));
     QTextCursor edit(cursor);
     edit.beginEditBlock();

@@ -108,7 +108,7 @@ void NodeConfigDraft::setFileText(const QString& path, const QString& text)
 
 bool NodeConfigDraft::hasUnsentFiles() const
 {
-    return std::any_of(m_files.begin(), m_files.end(), [](const File& file) { return file.edited != file.mounted; });
+    return std::ranges::any_of(m_files, [](const File& file) { return file.edited != file.mounted; });
 }
 
 bool NodeConfigDraft::hasUnsentFlags() const { return flagValuesByName(m_flags) != flagValuesByName(m_mountedFlags); }
@@ -126,8 +126,8 @@ bool NodeConfigDraft::matchesOriginal() const
 {
     return flagValuesByName(m_flags) == flagValuesByName(m_originalFlags) &&
         flagValuesByName(m_mountedFlags) == flagValuesByName(m_originalFlags) &&
-        std::all_of(m_files.begin(), m_files.end(),
-            [](const File& file) { return file.edited == file.original && file.mounted == file.original; });
+        std::ranges::all_of(
+            m_files, [](const File& file) { return file.edited == file.original && file.mounted == file.original; });
 }
 
 std::vector<lab::LabCommand> NodeConfigDraft::unsentCommands(const std::string& node, bool withFlags) const

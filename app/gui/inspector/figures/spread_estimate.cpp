@@ -57,6 +57,7 @@ public:
                 state.sendsPerTick = std::max(state.sendsPerTick, (count - 1 + roundTicksMax - 1) / roundTicksMax);
             }
             state.peers.resize(members.size());
+            // NOLINTNEXTLINE(modernize-use-ranges): the web build lacks std::ranges::iota
             std::iota(state.peers.begin(), state.peers.end(), std::size_t{0});
             state.peers.erase(state.peers.begin() + static_cast<std::ptrdiff_t>(i));
         }

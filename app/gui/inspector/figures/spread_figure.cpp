@@ -174,7 +174,7 @@ SpreadFigure buildSpreadFigure(const GossipSpread& spread, const lab::Snapshot& 
         if (!receipt.joinedLater)
             addMember(receipt.node);
     for (const auto& name : coverage.missingSinceCreation)
-        if (std::ranges::find(spread.receipts, name, &GossipSpread::Receipt::node) == spread.receipts.end())
+        if (!std::ranges::contains(spread.receipts, name, &GossipSpread::Receipt::node))
             addMember(name);
     figure.estimate = estimates.get(members);
     figure.settingsText = describeGossipSettings(members);

@@ -11,6 +11,7 @@
 
 #include <algorithm>
 #include <utility>
+#include <ranges>
 
 namespace halab::app {
 
@@ -77,7 +78,7 @@ void LogPage::show(const InspectionTarget& inspected)
     const auto isInRange = [&](const Event& line) {
         return line.at <= (inspected.past ? inspected.past->at() : inspected.snapshot->now);
     };
-    const auto newest = std::find_if(nodeLines.rbegin(), nodeLines.rend(), isInRange);
+    const auto newest = std::ranges::find_if(std::views::reverse(nodeLines), isInRange);
     const EventId last = newest == nodeLines.rend() ? 0 : newest->id;
     const bool canAppend = m_lastShownId != 0 && last >= m_lastShownId;
     QStringList lines;

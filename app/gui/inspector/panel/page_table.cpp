@@ -212,7 +212,7 @@ const std::vector<InspectorPageEntry>& inspectorPages()
 
 bool pageAppliesTo(const InspectorPageEntry& page, const InspectorSubject& subject)
 {
-    return std::ranges::find(page.subjects, subject) != page.subjects.end();
+    return std::ranges::contains(page.subjects, subject);
 }
 
 const InspectorPageEntry* pageForEvent(const Event& event, const InspectorSubject& subject)

@@ -5,6 +5,7 @@
 #include <QPolygonF>
 
 #include <algorithm>
+#include <ranges>
 
 namespace halab::app {
 
@@ -54,7 +55,7 @@ void PaintedChart::paint(QPainter& painter)
     for (const auto& area : m_contents.areas) {
         auto shape = valuesToPixels(area.upper);
         const auto lower = valuesToPixels(area.lower);
-        std::copy(lower.rbegin(), lower.rend(), std::back_inserter(shape));
+        std::ranges::copy(std::views::reverse(lower), std::back_inserter(shape));
         painter.setPen(Qt::NoPen);
         painter.setBrush(area.brush);
         painter.drawPolygon(shape);

@@ -129,8 +129,7 @@ Result<CourseProgress> parseCourseProgress(std::string_view text)
 
 bool looksLikeProgress(std::string_view text)
 {
-    return trimmed(text, asciiSpace).starts_with('{') &&
-        text.find('"' + std::string(progressMarkerKey) + '"') != std::string_view::npos;
+    return trimmed(text, asciiSpace).starts_with('{') && text.contains('"' + std::string(progressMarkerKey) + '"');
 }
 
 std::optional<CourseProgress::LabEntry> mergeLabProgress(

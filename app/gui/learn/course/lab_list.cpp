@@ -154,7 +154,7 @@ QStringList LabList::restrictTo(const QStringList& names, const QString& packedF
             lab->origin = LabInfo::Origin::Course;
         if (!lab || lab->origin != LabInfo::Origin::Course)
             missing << name;
-        else if (std::ranges::count(chapter.labs, lab->id, &LabInfo::id) == 0)
+        else if (!std::ranges::contains(chapter.labs, lab->id, &LabInfo::id))
             chapter.labs << *lab;
     }
     for (auto& lab : chapter.labs)

@@ -72,7 +72,7 @@ void FirePanel::showSnapshot(const lab::SnapshotPtr& snapshot)
     }
     // The real Prometheus, whose time cannot be controlled, has no way to accept an alert.
     const bool hasPrometheus = m_controller.canControlTime() &&
-        std::ranges::count(snapshot->nodes, lab::NodeKind::Prometheus, &lab::NodeView::kind) > 0;
+        std::ranges::contains(snapshot->nodes, lab::NodeKind::Prometheus, &lab::NodeView::kind);
     m_sendToTabs->button(QStringLiteral("all"))->setEnabled(hasPrometheus);
     if (!hasPrometheus)
         m_sendToTabs->setCurrent(QStringLiteral("some"));
@@ -197,7 +197,7 @@ void FirePanel::updateNodeCheckBoxes()
         auto* box = new QCheckBox(sanitizeLabel(QString::fromStdString(node.name)), m_nodeBox);
         box->setObjectName(QStringLiteral("tell:") + QString::fromStdString(node.name));
         box->setProperty("node", QString::fromStdString(node.name));
-        box->setChecked(std::ranges::find(unchecked, node.name) == unchecked.end());
+        box->setChecked(!std::ranges::contains(unchecked, node.name));
         connect(box, &QCheckBox::toggled, this, &FirePanel::updateForecast);
         m_nodeColumn->addWidget(box);
         m_nodeCheckBoxes << box;

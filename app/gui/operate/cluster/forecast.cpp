@@ -104,7 +104,7 @@ AlertForecast forecastAlert(const AlertLabels& labels, const std::vector<std::st
     for (const auto kind : {lab::NodeKind::Prometheus, lab::NodeKind::Balancer})
         for (const auto& link : snapshot.links) {
             const auto* source = snapshot.node(link.from);
-            if (link.layer != lab::LinkLayer::Alert || link.cut || std::ranges::count(alertmanagers, link.from) == 0 ||
+            if (link.layer != lab::LinkLayer::Alert || link.cut || !std::ranges::contains(alertmanagers, link.from) ||
                 source == nullptr || source->kind != kind || source->state != lab::NodeState::Running)
                 continue;
             const auto server = servers.find(link.from);

@@ -175,7 +175,7 @@ void EditCommands::fillPlaceMenu(QMenu& menu, const std::string& machineOrZone)
 {
     menu.addSeparator();
     if (m_view.snapshot() &&
-        std::ranges::count(m_view.snapshot()->site.machines, machineOrZone, &lab::MachineView::name) > 0)
+        std::ranges::contains(m_view.snapshot()->site.machines, machineOrZone, &lab::MachineView::name))
         addCommand(
             menu, "Settings", tr("Settings"), {}, [this, machineOrZone] { Q_EMIT machineChosen(machineOrZone); });
     addCommand(menu, "Rename", tr("Rename…"), Qt::Key_F2, [this, machineOrZone] { rename(machineOrZone); });
@@ -200,7 +200,7 @@ void EditCommands::copy(const std::string& node) { m_copiedNode = node; }
 
 void EditCommands::paste()
 {
-    if (std::ranges::count(m_editor.nodes(), m_copiedNode, &lab::NodeSpec::name) == 0)
+    if (!std::ranges::contains(m_editor.nodes(), m_copiedNode, &lab::NodeSpec::name))
         return Q_EMIT statusMessage(tr("Select a node and copy it first."));
     m_request({.verb = DesignEdit::replicate, .name = m_copiedNode});
 }

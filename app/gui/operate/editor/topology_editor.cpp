@@ -46,8 +46,7 @@ void TopologyEditor::setNodes(std::vector<lab::NodeSpec> nodes)
     m_nodes = std::move(nodes);
     m_overlay->setDeadAddresses(lab::findDeadAddresses(m_nodes));
     auto group = m_overlay->group();
-    std::erase_if(
-        group, [&](const auto& node) { return std::ranges::count(m_nodes, node, &lab::NodeSpec::name) == 0; });
+    std::erase_if(group, [&](const auto& node) { return !std::ranges::contains(m_nodes, node, &lab::NodeSpec::name); });
     m_overlay->setGroup(std::move(group));
 }
 

@@ -60,7 +60,7 @@ QList<PairList::Row> exportFileRows(const exports::ExportResult& exported)
         nested.append({.id = path, .text = path.mid(slash + 1), .detail = fileChangeSummary(file), .depth = 1});
     }
     // The first row is shown first, which .gitignore does not deserve.
-    std::stable_partition(top.begin(), top.end(), [](const PairList::Row& row) { return !row.id.startsWith(u'.'); });
+    std::ranges::stable_partition(top, [](const PairList::Row& row) { return !row.id.startsWith(u'.'); });
     return top + nested;
 }
 

@@ -312,7 +312,7 @@ void ExportSettingsForm::showErrors(const exports::ExportResult& exported)
     using Kind = exports::MissingValue::Kind;
     using Option = exports::UnusedOption::Option;
     const auto isMissing = [&](Kind kind) {
-        return std::ranges::count(exported.missingValues, kind, &exports::MissingValue::kind) > 0;
+        return std::ranges::contains(exported.missingValues, kind, &exports::MissingValue::kind);
     };
     QString text;
     const QWidget* anchor = m_notificationUrlField;

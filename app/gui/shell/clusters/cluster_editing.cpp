@@ -147,7 +147,7 @@ QString ClusterEditing::describeLossesOf(const lab::DesignEdit& edit)
     const bool editsPart = edit.verb == lab::DesignEdit::moveRoute || edit.verb == lab::DesignEdit::removePart ||
         std::ranges::any_of(m_state.nodes, [&](const lab::NodeSpec& node) {
             return !node.plays.empty() &&
-                (node.name == edit.name || node.name == edit.to || std::ranges::count(edit.others, node.name) > 0);
+                (node.name == edit.name || node.name == edit.to || std::ranges::contains(edit.others, node.name));
         });
     if (!editsPart || edit.verb == lab::DesignEdit::configure)
         return {};
@@ -223,7 +223,7 @@ void ClusterEditing::send(const lab::DesignEdit& edit, const std::function<void(
         return;
     m_controller.redesign(edit, this, [this, edit, done](const LabController::RedesignResult& result) {
         setState(*result.after);
-        if (std::ranges::count(m_state.nodes, m_panes.inspector()->node().toStdString(), &lab::NodeSpec::name) == 0 &&
+        if (!std::ranges::contains(m_state.nodes, m_panes.inspector()->node().toStdString(), &lab::NodeSpec::name) &&
             !m_panes.inspector()->node().isEmpty())
             m_panes.selectNode({});
         if (const auto link = lab::linkOfEdit(edit); link && link->layer == lab::LinkLayer::Scrape)

@@ -120,7 +120,7 @@ void LabDrill::fetchInput(const std::function<void(DrillInputMaker)>& done)
         done([notes, files] {
             auto input = verdict::loadLabDrillInput(files);
             if (input)
-                input->cluster.notes.insert(input->cluster.notes.end(), notes.begin(), notes.end());
+                input->cluster.notes.append_range(notes);
             return input;
         });
     });

@@ -192,7 +192,7 @@ void LiveVerdict::showMarks()
             return std::ranges::contains(known.findingIndices, spot.findingIndex);
         });
         for (const WeakSpot::Place& place : spot.places)
-            if (std::ranges::count(marks, place, &EditorOverlay::Mark::place) == 0)
+            if (!std::ranges::contains(marks, place, &EditorOverlay::Mark::place))
                 marks.push_back({.place = place,
                     .text = weakSpotMarkText(spot.harm, place),
                     .spot = std::size_t(problem - m_verdict.problems.begin())});

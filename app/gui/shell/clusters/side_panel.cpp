@@ -262,7 +262,7 @@ void SidePanel::refresh()
         tabs << TabStrip::Tab{settingsTab, tr("Settings")};
     if (!node.empty() || m_parts.empty())
         tabs << TabStrip::Tab{stateTab, tr("State")};
-    if (std::ranges::count(state.design.nodes, node, &lab::NodeSpec::name) > 0)
+    if (std::ranges::contains(state.design.nodes, node, &lab::NodeSpec::name))
         tabs << TabStrip::Tab{filesTab, tr("Files")};
     {
         const QSignalBlocker tabBlocker(m_tabs), choiceBlocker(m_partChoice);

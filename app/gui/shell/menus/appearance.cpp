@@ -23,10 +23,9 @@ void changeTextSize(int direction)
     const int currentPercent = qRound(Theme::instance().textScale() * defaultPercent);
     int newPercent = defaultPercent;
     if (direction > 0)
-        newPercent = *std::min(std::upper_bound(sizes.begin(), sizes.end(), currentPercent), std::prev(sizes.end()));
+        newPercent = *std::min(std::ranges::upper_bound(sizes, currentPercent), std::prev(sizes.end()));
     else if (direction < 0)
-        newPercent = *std::prev(
-            std::max(std::lower_bound(sizes.begin(), sizes.end(), currentPercent), std::next(sizes.begin())));
+        newPercent = *std::prev(std::max(std::ranges::lower_bound(sizes, currentPercent), std::next(sizes.begin())));
     Theme::instance().setTextScale(double(newPercent) / defaultPercent);
     QSettings().setValue(QStringLiteral("textSize"), newPercent);
 }

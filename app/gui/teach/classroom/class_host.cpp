@@ -208,8 +208,7 @@ QList<InterfaceAddress> externallyReachableAddresses()
     QList<InterfaceAddress> addresses;
     for (const auto& candidate : interfaces) {
         const bool isLinkLocal = candidate.address.toString().starts_with("fe80:");
-        const bool isKnown =
-            std::ranges::find(addresses, candidate.address, &InterfaceAddress::address) != addresses.end();
+        const bool isKnown = std::ranges::contains(addresses, candidate.address, &InterfaceAddress::address);
         if (!candidate.address.isLoopback() && !candidate.address.isUnspecified() && !isLinkLocal && !isKnown)
             addresses.append(candidate);
     }

@@ -136,7 +136,7 @@ LessonNotes LessonNotes::load(const Lesson& lesson)
 
 QString LessonNotes::noteFor(const QString& key) const
 {
-    const bool isOwn = std::ranges::count(m_userNotes, key, &Section::key) > 0;
+    const bool isOwn = std::ranges::contains(m_userNotes, key, &Section::key);
     return joinedNoteText(isOwn ? m_userNotes : m_labNotes, key);
 }
 

@@ -161,7 +161,7 @@ void Presenter::requestChart(const SceneFrame& frame)
 void Presenter::onMessagesMoved(const std::vector<MovingGlyph>& messages)
 {
     m_messages = messages;
-    if (m_liveSnapshot && std::ranges::count(m_liveSnapshot->links, lab::LinkLayer::Alert, &lab::LinkView::layer) > 0)
+    if (m_liveSnapshot && std::ranges::contains(m_liveSnapshot->links, lab::LinkLayer::Alert, &lab::LinkView::layer))
         std::erase_if(m_messages, [](const MovingGlyph& message) { return message.glyph == Glyph::Scrape; });
     for (auto& message : m_messages) // the lab has paused before it could tell whether this alert is news
         message.isNews = message.isNews || (message.isHeld && message.layer == lab::LinkLayer::Alert);

@@ -6,6 +6,7 @@
 
 #include <algorithm>
 #include <utility>
+#include <ranges>
 
 namespace halab::app {
 
@@ -50,7 +51,7 @@ void Presenter::returnToScript()
 {
     if (!isImprovising())
         return;
-    m_shownIndex = int(m_frames.rend() - std::find_if(m_frames.rbegin(), m_frames.rend(), isScriptedFrame)) - 1;
+    m_shownIndex = int(m_frames.rend() - std::ranges::find_if(std::views::reverse(m_frames), isScriptedFrame)) - 1;
     beginReturn(*shown(), [] {});
 }
 

@@ -33,7 +33,7 @@ void ScenePointer::paintEvent(QPaintEvent* /*event*/)
     painter.setPen(QPen(Theme::instance().colors().pending, 3 * scale));
     const auto& frames = m_topology->plan().frames;
     for (std::size_t i = 0; i < frames.size(); ++i)
-        if (std::ranges::count(m_focus.pointedParts, frames[i].name) > 0)
+        if (std::ranges::contains(m_focus.pointedParts, frames[i].name))
             painter.drawRoundedRect(m_topology->frameRect(i), radius, radius);
     for (const auto& link : m_topology->snapshot()->links) {
         if (!std::ranges::is_permutation(m_focus.pointedLink, std::vector{link.from, link.to}))

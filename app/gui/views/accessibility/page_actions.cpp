@@ -88,7 +88,7 @@ void doFirstSupportedAction(const ActionTarget& target, const QStringList& actio
 {
     auto* actions = target.accessible->actionInterface();
     const auto offered = actions ? actions->actionNames() : QStringList();
-    const auto found = std::find_first_of(actionNames.begin(), actionNames.end(), offered.begin(), offered.end());
+    const auto found = std::ranges::find_first_of(actionNames, offered);
     if (found != actionNames.end())
         actions->doAction(*found);
 }

@@ -79,7 +79,7 @@ QWidgetList childrenInReadingOrder(const QWidget& parent)
     const auto rank = [&](QWidget* child) {
         return std::tuple(std::size_t(layoutOrder.indexOf(child)), child->y(), child->x());
     };
-    std::stable_sort(children.begin(), children.end(), [&](QWidget* a, QWidget* b) { return rank(a) < rank(b); });
+    std::ranges::stable_sort(children, [&](QWidget* a, QWidget* b) { return rank(a) < rank(b); });
     return children;
 }
 
@@ -240,7 +240,7 @@ public:
         const auto creationOrder = [](QWidget* window) {
             return QAccessible::uniqueId(QAccessible::queryAccessibleInterface(window));
         };
-        std::sort(windows.begin(), windows.end(), [&](QWidget* a, QWidget* b) {
+        std::ranges::sort(windows, [&](QWidget* a, QWidget* b) {
             return std::pair(a->windowType() != Qt::Window, creationOrder(a)) <
                 std::pair(b->windowType() != Qt::Window, creationOrder(b));
         });

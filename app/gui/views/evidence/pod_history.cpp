@@ -51,7 +51,7 @@ void PodHistory::add(const Event& event)
     constexpr std::size_t eventsMax = 4096;
     constexpr std::array<std::string_view, 6> podKinds{kind::machineCordoned, kind::evictionRefused, kind::podReady,
         kind::podUnready, kind::probeFailed, kind::statefulSetStatus};
-    if (containerPhaseAfter(event) || std::ranges::count(podKinds, event.kind) > 0)
+    if (containerPhaseAfter(event) || std::ranges::contains(podKinds, event.kind))
         m_events.push_back(event);
     if (m_events.size() > eventsMax)
         m_events.pop_front();
@@ -88,7 +88,7 @@ Lane PodHistory::podLane(const lab::NodeView& node, const lab::PodView& pod, Tim
         band.to = now;
         lane.items.push_back(std::move(band));
     }
-    lane.items.insert(lane.items.end(), refusals.begin(), refusals.end());
+    lane.items.append_range(refusals);
     return lane;
 }
 

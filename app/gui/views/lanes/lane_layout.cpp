@@ -140,7 +140,7 @@ LaneSizes::LaneSizes(const QFont& baseFont)
 const LaneItem& PlacedLaneItem::item() const
 {
     const auto decisive =
-        std::find_if(items.rbegin(), items.rend(), [](const LaneItem* item) { return item->isDecisive; });
+        std::ranges::find_if(std::views::reverse(items), [](const LaneItem* item) { return item->isDecisive; });
     return decisive == items.rend() ? *items.front() : **decisive;
 }
 

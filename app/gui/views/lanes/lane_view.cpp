@@ -148,7 +148,7 @@ QString LaneView::toolTipOf(const PlacedLaneItem& placed) const
 const PlacedLaneItem* LaneView::findItem(quint64 id) const
 {
     const auto found = std::ranges::find_if(placedItems(),
-        [id](const PlacedLaneItem& placed) { return std::ranges::count(placed.items, id, &LaneItem::id) > 0; });
+        [id](const PlacedLaneItem& placed) { return std::ranges::contains(placed.items, id, &LaneItem::id); });
     return id == 0 || found == placedItems().end() ? nullptr : &*found;
 }
 

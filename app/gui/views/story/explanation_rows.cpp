@@ -97,7 +97,7 @@ std::vector<std::string> membersByPosition(const explain::NotificationStory& sto
 {
     std::set<std::string> servers; // in a lab, `members` lists all Alertmanagers
     for (const auto& moment : story.timeline) {
-        if (moment.source.traceEventId != 0 && std::ranges::count(members, moment.member) == 0)
+        if (moment.source.traceEventId != 0 && !std::ranges::contains(members, moment.member))
             servers.insert(moment.member);
         appendUnique(members, moment.member);
         if (moment.writtenAt)

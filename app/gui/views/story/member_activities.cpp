@@ -12,6 +12,7 @@
 #include <map>
 #include <optional>
 #include <utility>
+#include <ranges>
 
 namespace halab::app {
 
@@ -46,7 +47,7 @@ public:
     {
         for (const auto& moment : story.timeline)
             processMoment(moment);
-        std::for_each(story.timeline.rbegin(), story.timeline.rend(), [this](const StoryTimelineEntry& moment) {
+        std::ranges::for_each(std::views::reverse(story.timeline), [this](const StoryTimelineEntry& moment) {
             endRetries(moment, moment.at); // close retries that are still in progress
         });
     }

@@ -14,6 +14,7 @@
 #include <QToolTip>
 
 #include <algorithm>
+#include <ranges>
 
 namespace halab::app {
 
@@ -136,7 +137,7 @@ void TimeBar::goToAdjacentMark(int direction, bool onlySteps)
         const auto next = std::ranges::find_if(m_marks, isCandidate);
         return next == m_marks.end() ? m_playhead.goLive() : m_playhead.goTo(next->at, next->event);
     }
-    const auto previous = std::find_if(m_marks.rbegin(), m_marks.rend(), isCandidate);
+    const auto previous = std::ranges::find_if(std::views::reverse(m_marks), isCandidate);
     previous == m_marks.rend() ? m_playhead.goTo(m_playhead.begin()) : m_playhead.goTo(previous->at, previous->event);
 }
 

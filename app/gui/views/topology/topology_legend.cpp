@@ -92,7 +92,7 @@ std::vector<TopologyLegend::Entry> TopologyLegend::entries() const
     std::vector<Entry> out;
     const auto& snapshot = m_topologyView.snapshot();
     const auto add = [&](LinkLayer layer, Glyph glyph, const QString& label) {
-        if (snapshot && !m_isBlank && std::ranges::count(snapshot->links, layer, &lab::LinkView::layer) > 0)
+        if (snapshot && !m_isBlank && std::ranges::contains(snapshot->links, layer, &lab::LinkView::layer))
             out.push_back({.glyph = glyph, .label = label});
     };
     add(LinkLayer::Scrape, Glyph::Scrape, tr("scrape"));

@@ -164,7 +164,7 @@ std::optional<TextEdit> SourceFiles::addElement(
         return TextEdit{.location = location,
             .before = token,
             .after = token + "\n" + std::string(dash, ' ') + std::string(start.substr(dash)) + added};
-    if (start.find('[') == std::string_view::npos)
+    if (!start.contains('['))
         return std::nullopt;
     return TextEdit{.location = location, .before = token, .after = token + ", " + added};
 }

@@ -48,7 +48,7 @@ bool hasInnerLineBreak(const AnnotatedLine& line)
 {
     std::string_view text = line.text;
     text.remove_suffix(text.ends_with('\r') ? 1 : 0);
-    const auto contains = [&](std::string_view lineBreak) { return text.find(lineBreak) != std::string_view::npos; };
+    const auto contains = [&](std::string_view lineBreak) { return text.contains(lineBreak); };
     return contains("\r") || contains("\u0085") || contains("\u2028") || contains("\u2029");
 }
 
@@ -142,7 +142,7 @@ std::vector<std::string> YamlEditor::reindent(std::string_view block, std::size_
         if (isItem)
             levels.push_back({.sourceIndent = sourceIndent + 2,
                 .targetIndent = targetIndent + 2,
-                .isMap = text.find(": ") != std::string::npos || text.ends_with(':')});
+                .isMap = text.contains(": ") || text.ends_with(':')});
         for (; indentedCount < out.size(); ++indentedCount)
             out[indentedCount].insert(0, out[indentedCount].empty() ? 0 : targetIndent, ' ');
     }
@@ -196,7 +196,7 @@ Status YamlEditor::addToFlowCollection(
         const std::string& line = m_lines[position.line].text;
         while (position.byte > 0 && line[position.byte - 1] == ' ')
             --position.byte;
-        if (position.byte == line.size() && line.find(" #") != std::string::npos)
+        if (position.byte == line.size() && line.contains(" #"))
             return fail(ErrorKind::Unsupported,
                 m_file + ":" + std::to_string(position.line + 1) +
                     ": write this list with a dash for each item, then something can be added to it");
@@ -363,7 +363,7 @@ Status YamlEditor::editItems(const YamlPath& list, const std::function<Status(Ya
         AnnotatedLines lines = indented(std::move(document.m_lines), begin.byte);
         if (!lines.empty()) // Restore the dash.
             lines.front().text.replace(0, begin.byte, m_lines[begin.line].text, 0, begin.byte);
-        edited.insert(edited.end(), lines.begin(), lines.end());
+        edited.append_range(lines);
     }
     edited.insert(edited.end(), m_lines.begin() + static_cast<std::ptrdiff_t>(next), m_lines.end());
     m_lines = std::move(edited);
@@ -468,8 +468,7 @@ void YamlEditor::removeCommentAfter(const YamlPath& scalar, const EditReason& re
         if (line.compare(byte, 2, " #") == 0 || line.compare(byte, 2, "\t#") == 0)
             return replaceRange({.line = end.line, .byte = line.find_last_not_of(" \t", byte) + 1},
                 {.line = end.line, .byte = line.size()}, "", reason);
-        if ((line[byte] == '"' || line[byte] == '\'') &&
-            std::string_view(" [{,:").find(line[byte - 1]) != std::string_view::npos) {
+        if ((line[byte] == '"' || line[byte] == '\'') && std::string_view(" [{,:").contains(line[byte - 1])) {
             const TextPosition close = endOfQuoted({.line = end.line, .byte = byte});
             if (close.line != end.line)
                 return;
@@ -517,7 +516,7 @@ bool isFlowCollection(const std::string& text, const yaml::Node& node)
 std::string quoteValueIfNeeded(std::string_view value, bool isInFlow)
 {
     std::string text(value);
-    if (text.find('\n') != std::string::npos)
+    if (text.contains('\n'))
         return yaml::quoteScalar(value);
     const auto node = parseAsMemberValue(text, isInFlow);
     if (node &&

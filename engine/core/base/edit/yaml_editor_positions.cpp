@@ -175,8 +175,7 @@ YamlEditor::TextPosition YamlEditor::findClosingBracket(TextPosition open) const
             } else if (c == '#' && (position.byte == 0 || line[position.byte - 1] == ' ')) {
                 break;
             } else if ((c == '"' || c == '\'') &&
-                (position.byte == 0 ||
-                    std::string_view(" [{,:").find(line[position.byte - 1]) != std::string_view::npos)) {
+                (position.byte == 0 || std::string_view(" [{,:").contains(line[position.byte - 1]))) {
                 quote = c;
             } else if (c == '{' || c == '[') {
                 ++depth;

@@ -9,7 +9,7 @@ namespace halab::yaml {
 Node parseResolvedYaml(const std::string& text)
 {
     Node out = load(text, {}, Dialect::GoV2).value_or(Node{});
-    if (memberOf(&out, "groups") != nullptr && text.find("<<") != std::string::npos) // rule files merge differently
+    if (memberOf(&out, "groups") != nullptr && text.contains("<<")) // rule files merge differently
         out = load(text, {}, Dialect::GoV3).value_or(out);
     removeOverriddenMembers(out);
     return out;

@@ -184,7 +184,7 @@ private:
 /// Removes a prefix such as "_web._tcp." and the trailing dot.
 std::string stripServicePrefix(std::string name)
 {
-    while (name.starts_with('_') && name.find('.') != std::string::npos)
+    while (name.starts_with('_') && name.contains('.'))
         name.erase(0, name.find('.') + 1);
     if (name.ends_with('.'))
         name.pop_back();

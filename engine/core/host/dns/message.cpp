@@ -103,7 +103,7 @@ private:
             out += digits.data();
             return;
         }
-        if (std::string_view(".'@;()\"\\").find(c) != std::string_view::npos)
+        if (std::string_view(".'@;()\"\\").contains(c))
             out += '\\';
         out += c;
     }

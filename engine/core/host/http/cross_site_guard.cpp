@@ -82,7 +82,7 @@ void CrossSiteGuard::restrictCors(const std::string& origin, Response& response)
     if (origin.empty() || response.headers.value(field) != "*")
         return;
     response.headers.set(field, origin);
-    if (response.headers.value("Vary").find("Origin") == std::string::npos)
+    if (!response.headers.value("Vary").contains("Origin"))
         response.headers.add("Vary", "Origin");
 }
 

@@ -16,7 +16,7 @@ bool isSpaceOrTab(char c) { return c == ' ' || c == '\t'; }
 bool isTokenByte(char c)
 {
     return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9') ||
-        std::string_view("!#$%&'*+-.^_`|~").find(c) != std::string_view::npos;
+        std::string_view("!#$%&'*+-.^_`|~").contains(c);
 }
 
 } // namespace
@@ -82,7 +82,7 @@ ParseProgress HeadReader::parseLine(std::string_view line)
     flushPendingField();
     if (line.empty())
         return ParseProgress::Complete;
-    if (line.find(':') == std::string_view::npos)
+    if (!line.contains(':'))
         return failWith("malformed MIME header: missing colon: " + goQuote(line));
     m_pendingField = trimmed(line);
     return ParseProgress::Incomplete;

@@ -45,7 +45,7 @@ std::string wirePath(const std::string& path)
     static constexpr std::string_view allowedPunctuation = "-_.~!$&'()*+,/:;=@%[]";
     const bool isValid = std::ranges::all_of(path, [](char c) {
         return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9') ||
-            allowedPunctuation.find(c) != std::string_view::npos;
+            allowedPunctuation.contains(c);
     });
     return isValid ? path : escapePath(percentDecode(path));
 }
@@ -61,7 +61,7 @@ Result<Url> resolveReference(const Url& base, std::string_view reference)
             url->path = resolvePath({}, wirePath(url->path));
         return url;
     }
-    const bool hasQuery = reference.substr(0, reference.find('#')).find('?') != std::string_view::npos;
+    const bool hasQuery = reference.substr(0, reference.find('#')).contains('?');
     if (url->path.empty() && !hasQuery) {
         url->query = base.query;
         if (url->fragment.empty())

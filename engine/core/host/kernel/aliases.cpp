@@ -66,7 +66,7 @@ HostAliasTable::Endpoints HostAliasTable::resolve(std::string_view machine, cons
             const bool matches = entry.port == port &&
                 (name != localhost || entry.machine == machine || entry.machine.empty()) &&
                 (!name.ends_with(machineScopeSuffix) || baseMachineName(entry.machine) == baseMachineName(machine));
-            if (matches && std::ranges::find(out, target) == out.end())
+            if (matches && !std::ranges::contains(out, target))
                 out.push_back(target);
         }
         return out;

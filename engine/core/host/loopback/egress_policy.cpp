@@ -40,8 +40,7 @@ bool isThisMachine(const IpAddress& address)
     if (address.isLoopback())
         return true;
     const auto interfaces = machineInterfaces();
-    return std::any_of(
-        interfaces.begin(), interfaces.end(), [&](const InterfaceAddress& entry) { return entry.address == address; });
+    return std::ranges::any_of(interfaces, [&](const InterfaceAddress& entry) { return entry.address == address; });
 }
 
 bool isThisMachine(std::string_view name)

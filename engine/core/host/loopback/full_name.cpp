@@ -28,7 +28,7 @@ std::string reverseLookUp(const IpAddress& ip)
     if (::getnameinfo(address.get(), address.size, name.data(), name.size(), nullptr, 0, NI_NAMEREQD) != 0)
         return {};
     std::string text = name.data();
-    if (text.find('.') != std::string::npos && text.back() != '.')
+    if (text.contains('.') && text.back() != '.')
         text += '.';
     return text;
 }

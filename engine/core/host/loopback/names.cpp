@@ -41,7 +41,7 @@ Result<std::vector<IpAddress>> lookUp(const std::string& name)
     for (const auto* info = first; info; info = info->ai_next) {
         SystemAddress address;
         std::memcpy(&address.storage, info->ai_addr, info->ai_addrlen);
-        if (const auto ip = address.value().ip; std::ranges::find(found, ip) == found.end())
+        if (const auto ip = address.value().ip; !std::ranges::contains(found, ip))
             found.push_back(ip);
     }
     ::freeaddrinfo(first);

@@ -18,9 +18,9 @@ std::unexpected<Error> invalidKeyError(std::string message)
 Result<std::string> signRsa(std::string_view pem, const char* digest, std::string_view text)
 {
     constexpr std::size_t keyBytesMax = 1024 * 1024;
-    if (pem.find("-----BEGIN ") == std::string_view::npos || pem.size() > keyBytesMax)
+    if (!pem.contains("-----BEGIN ") || pem.size() > keyBytesMax)
         return invalidKeyError("invalid key: Key must be a PEM encoded PKCS1 or PKCS8 key");
-    if (pem.find("-----BEGIN EC PRIVATE KEY-----") != std::string_view::npos)
+    if (pem.contains("-----BEGIN EC PRIVATE KEY-----"))
         return invalidKeyError("x509: failed to parse private key (use ParseECPrivateKey instead for this key format)");
     const auto& openSsl = OpenSsl::get();
     if (!openSsl.isAvailable())

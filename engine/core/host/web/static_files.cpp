@@ -155,7 +155,7 @@ void StaticFiles::serve(const http::Request& request, const http::Responder& res
         response.headers.set("Content-Encoding", file->encoding);
     if (const auto tag = entityTagOf(file->metadata); !tag.empty()) {
         response.headers.set("ETag", tag);
-        if (request.headers.value("If-None-Match").find(tag) != std::string::npos) {
+        if (request.headers.value("If-None-Match").contains(tag)) {
             response.status = 304;
             return responder.send(std::move(response));
         }

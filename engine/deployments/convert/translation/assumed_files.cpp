@@ -43,7 +43,7 @@ std::optional<deploy::SourceDocument> findLikelyConfiguration(
     };
     std::optional<deploy::SourceDocument> best;
     for (const auto& [name, text] : input.files) {
-        if (text.find(server.kind == deploy::ServerKind::Prometheus ? "_configs" : "receivers") == std::string::npos ||
+        if (!text.contains(server.kind == deploy::ServerKind::Prometheus ? "_configs" : "receivers") ||
             mountedElsewhere.contains(name) || deploy::isSamplePath(input.files, folderOf(name) + "/") ||
             (best && closeness(name) <= closeness(best->location.file)))
             continue;
@@ -63,7 +63,7 @@ std::vector<std::string> findFilesNamedLike(
     std::map<std::string, std::vector<std::string>> byFolder;
     for (const auto& [name, text] : input.files)
         if (::fnmatch(namePattern.c_str(), std::string(fileNameOf(name)).c_str(), 0) == 0 &&
-            ("\n" + text).find(keyword) != std::string::npos && !deploy::isSamplePath(input.files, name))
+            ("\n" + text).contains(keyword) && !deploy::isSamplePath(input.files, name))
             byFolder[folderOf(name)].push_back(name);
     const auto best = std::ranges::max_element(
         byFolder, {}, [&](const auto& entry) { return deploy::commonFolder(entry.second.front(), origin).size(); });

@@ -119,9 +119,9 @@ Result<ClusterNodes> DeploymentTranslator::run(const ClusterNotes& earlierNotes,
     out.nodes = std::move(m_nodes);
     out.settlingTime = settlingTimeOf(m_input.deployment);
     out.notes = std::move(m_faultNotes);
-    out.notes.insert(out.notes.end(), earlierNotes.begin(), earlierNotes.end());
-    out.notes.insert(out.notes.end(), m_guesses.begin(), m_guesses.end());
-    out.notes.insert(out.notes.end(), m_notes.begin(), m_notes.end());
+    out.notes.append_range(earlierNotes);
+    out.notes.append_range(m_guesses);
+    out.notes.append_range(m_notes);
     out.guesses = std::move(m_guesses);
     out.proxiedReceivers = std::move(m_proxiedReceivers);
     return out;

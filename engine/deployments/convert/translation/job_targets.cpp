@@ -62,7 +62,7 @@ bool isTargetFile(const deploy::ServerFile& file)
 std::vector<deploy::SourceValue> targetsOfJob(const deploy::DeployedServer& server, const deploy::ScrapeJob& job)
 {
     auto out = job.targets.staticTargets;
-    out.insert(out.end(), job.targets.dnsTargets.begin(), job.targets.dnsTargets.end());
+    out.append_range(job.targets.dnsTargets);
     const deploy::ServerFile* main = exports::mainConfigFile(server);
     const yaml::Node* node = main == nullptr ? nullptr : findScrapeConfigNode(server, *main, job.name.value);
     if (node == nullptr)

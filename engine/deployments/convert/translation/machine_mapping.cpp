@@ -148,7 +148,7 @@ lab::Site MachineMapping::siteOf(const std::vector<lab::NodeSpec>& nodes) const
 {
     lab::Site out = m_site;
     std::erase_if(out.machines, [&](const lab::MachineSpec& machine) {
-        return std::ranges::find(nodes, machine.name, &lab::NodeSpec::machine) == nodes.end();
+        return !std::ranges::contains(nodes, machine.name, &lab::NodeSpec::machine);
     });
     return out.completedBy(nodes);
 }

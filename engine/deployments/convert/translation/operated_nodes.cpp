@@ -88,7 +88,7 @@ void replaceAlertmanagerDiscovery(
     const auto alertmanagers = deployment.serversOfKind(deploy::ServerKind::Alertmanager);
     for (const deploy::DeployedServer* alertmanager : alertmanagers)
         if (alertmanager->site == server.site ||
-            std::ranges::count(alertmanagers, server.site, &deploy::DeployedServer::site) == 0)
+            !std::ranges::contains(alertmanagers, server.site, &deploy::DeployedServer::site))
             targets.push_back(webHostAndPort(*alertmanager));
     if (targets.empty() || entries.size() != 1 || !usesOnlyPlatform(entries.front()))
         return;

@@ -23,9 +23,9 @@ namespace {
 /// Returns true for a placeholder in place of an e-mail address. It loads, but fails when a notification is sent.
 bool isMailPlaceholder(std::string_view key, const yaml::Node& value)
 {
-    return (key == "to" || key == "from" || key == "smtp_from") && value.scalar.find('@') == std::string::npos &&
+    return (key == "to" || key == "from" || key == "smtp_from") && !value.scalar.contains('@') &&
         (deploy::hasPlaceholder(value.scalar) ||
-            (value.scalar.find("{{") == std::string::npos && deploy::mayBePlaceholder(value.scalar)));
+            (!value.scalar.contains("{{") && deploy::mayBePlaceholder(value.scalar)));
 }
 
 bool hasMailPlaceholder(const yaml::Node& node)

@@ -199,7 +199,7 @@ std::vector<deploy::Gap> removeRejectedSettings(deploy::Deployment& deployment, 
             continue;
         removeUncheckedValues(server);
         const auto gaps = removeRejectedKeysAndRules(server, caveats);
-        out.insert(out.end(), gaps.begin(), gaps.end());
+        out.append_range(gaps);
     }
     deploy::readSetups(deployment);
     return out;

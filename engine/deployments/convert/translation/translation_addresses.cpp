@@ -31,7 +31,7 @@ bool isMachineLocalName(const deploy::Deployment& deployment, const deploy::Depl
         return server->placement.machine == from.placement.machine;
     };
     const auto hasNameElsewhere = [&](const deploy::DeployedServer& server) {
-        return !isOnSameMachine(&server) && std::ranges::find(server.names, host) != server.names.end();
+        return !isOnSameMachine(&server) && std::ranges::contains(server.names, host);
     };
     return from.placement.source == deploy::ServerPlacement::Source::Files && !from.placement.machine.empty() &&
         !lint::isLoopback(host) && !lint::isIpLiteral(host) && std::ranges::all_of(resolved, isOnSameMachine) &&
@@ -68,7 +68,7 @@ void DeploymentTranslator::routeToNode(
 {
     const bool isLocalhost = kernel::HostAliasTable::isLocalhost(endpoint.host);
     const auto callers = nodesOf(from);
-    const bool isItself = std::ranges::find(callers, &node) != callers.end();
+    const bool isItself = std::ranges::contains(callers, &node);
     const bool isSamePort = endpoint.port == nodePort || endpoint.port == 0;
     if (isSamePort && (endpoint.host == node.name || (isLocalhost && isItself)))
         return;

@@ -20,7 +20,7 @@ void DeploymentTranslator::assignWorkshopFiles(NodeSpec& prometheus) const
     const auto first = std::ranges::find(nodes, NodeKind::Prometheus, &NodeSpec::kind);
     const std::string defaultName(lab::kindOf(NodeKind::Prometheus).firstNodeName), actualName = first->name;
     // Otherwise the workshop's configuration would add a server of that name.
-    if (std::ranges::find(nodes, defaultName, &NodeSpec::name) == nodes.end())
+    if (!std::ranges::contains(nodes, defaultName, &NodeSpec::name))
         first->name = defaultName;
     prometheus.files = lab::workshopNode(NodeKind::Prometheus, nodes).files;
     for (auto& [path, text] : prometheus.files)

@@ -35,7 +35,7 @@ std::vector<std::string> DeploymentTranslator::addressesOf(const deploy::Deploye
         const bool refersToServer = configOnlyCount == 1 || endpoint.host == configOnlyServer.name ||
             endpoint.host.starts_with(configOnlyServer.name + ".");
         const bool matchesKind = configOnlyServer.kind == deploy::ServerKind::Alertmanager ||
-            (endpoint.port == 9090 && endpoint.host.find("prom") != std::string::npos);
+            (endpoint.port == 9090 && endpoint.host.contains("prom"));
         if (address.known && refersToServer && matchesKind && !lint::isLoopback(endpoint.host) &&
             out.size() < instancesMax)
             appendUnique(out, address.value);

@@ -55,7 +55,7 @@ std::vector<std::string> FieldTable::listFields() const
 {
     std::vector<std::string> out;
     for (const auto& [path, field] : m_fields)
-        if (path.find('.') == std::string::npos)
+        if (!path.contains('.'))
             out.push_back(path);
     return out;
 }
@@ -89,7 +89,7 @@ void FieldTable::collectGaps(
         collectGaps(item, path, file, out);
     for (const auto& [key, value] : node.members) {
         const std::string name = joinFieldPath(path, key.text());
-        auto found = key.scalar.find('.') == std::string::npos ? m_fields.find(name) : m_fields.end();
+        auto found = !key.scalar.contains('.') ? m_fields.find(name) : m_fields.end();
         if (found == m_fields.end())
             found = m_fields.find(joinFieldPath(path, "*"));
         const Field& field = found == m_fields.end() ? unknown : found->second;

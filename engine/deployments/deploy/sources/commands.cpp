@@ -25,7 +25,7 @@ std::vector<shell::ShellCommand> findScriptCommands(const DeploymentInput& input
         const auto fileName = lowerAscii(std::string(fileNameOf(name)));
         const bool isScript = fileName.ends_with(".sh") || fileName.ends_with(".bash") || fileName == "makefile" ||
             fileName == "justfile" || text.starts_with("#!");
-        if (isScript && text.find(program) != std::string::npos)
+        if (isScript && text.contains(program))
             shell::readScript(input.files, name, onCommand);
     }
     return out;
@@ -36,7 +36,7 @@ std::vector<SourceValue> optionValues(const shell::ShellCommand& command, std::i
     std::vector<SourceValue> out;
     for (auto word = command.words.begin(); word != command.words.end(); ++word) {
         const auto equals = word->value.find('=');
-        if (std::ranges::find(names, std::string_view(word->value).substr(0, equals)) == names.end())
+        if (!std::ranges::contains(names, std::string_view(word->value).substr(0, equals)))
             continue;
         if (equals != std::string::npos)
             out.push_back({.value = word->value.substr(equals + 1), .location = word->location, .known = word->known});

@@ -60,7 +60,7 @@ public:
         m_services = compose::readServices(m_input, m_project, m_machine.variables, m_topLevel, nullptr);
         detectSwarmMode();
         auto& gaps = m_input.deployment.gaps;
-        gaps.insert(gaps.end(), m_topLevel.gaps.begin(), m_topLevel.gaps.end());
+        gaps.append_range(m_topLevel.gaps);
         for (const ComposeService& service : m_services)
             addService(service);
     }
@@ -137,7 +137,7 @@ private:
     std::vector<Gap> gapsOfService(const ComposeService& service) const
     {
         std::vector<Gap> out = service.gaps;
-        out.insert(out.end(), m_machine.gaps.begin(), m_machine.gaps.end());
+        out.append_range(m_machine.gaps);
         const auto assume = [&](ServerAspect aspect, const SourceLocation& location, std::string text) {
             out.push_back(
                 {.reason = Gap::Reason::Assumed, .aspect = aspect, .location = location, .text = std::move(text)});
@@ -149,7 +149,7 @@ private:
         const auto isServerInOtherFile = [&](const ComposeService& other) {
             return other.location.file != service.location.file && mentionsServers(other.image.value);
         };
-        if (std::ranges::find(m_project.assumedFiles, service.location.file) != m_project.assumedFiles.end() &&
+        if (std::ranges::contains(m_project.assumedFiles, service.location.file) &&
             std::ranges::any_of(m_services, isServerInOtherFile))
             assume(ServerAspect::Network, {.file = service.location.file},
                 formatText(I18n::tr("HA Lab assumes that this file is started together with %1, on the same machine."),
@@ -189,7 +189,7 @@ private:
     {
         if (!isGlobalSwarmService(service))
             return std::min(service.replicas.value_or(1), replicasMax);
-        return service.nodeConstraints.find("node.hostname==") != std::string::npos ? 1 : 2;
+        return service.nodeConstraints.contains("node.hostname==") ? 1 : 2;
     }
 
     /// Returns the networks of `service`, with nullptr for each external one.
@@ -253,7 +253,7 @@ private:
     bool sharesAllNetworksWithPeers(const ComposeService& service) const
     {
         const auto isAlertmanager = [](const ComposeService& other) {
-            return other.image.value.find("alertmanager") != std::string::npos;
+            return other.image.value.contains("alertmanager");
         };
         const auto hasSameNetworks = [&](const ComposeService& other) {
             return !isAlertmanager(other) || networkNamesOf(other) == networkNamesOf(service);
@@ -286,10 +286,10 @@ private:
         }
         out.names = {service.name};
         for (const auto& other : {service.containerName, service.hostName})
-            if (!other.empty() && std::ranges::find(out.names, other) == out.names.end())
+            if (!other.empty() && !std::ranges::contains(out.names, other))
                 out.names.push_back(other);
         for (const auto& [network, aliases] : service.networks)
-            out.names.insert(out.names.end(), aliases.begin(), aliases.end());
+            out.names.append_range(aliases);
         const bool hasOwnNetworkStack = service.networkMode.empty() || service.networkMode == "bridge";
         out.detectsOwnAddress = m_isInSwarm       ? Tristate::No // it is on both the service network and Docker's own
             : sharesAllNetworksWithPeers(service) ? Tristate::Unknown // any of its addresses will do
@@ -297,7 +297,7 @@ private:
                                                   : Tristate::Unknown;
         out.needsPublishedPorts = !m_isInSwarm && hasOwnNetworkStack && needsPublishedPorts(networksOf(service));
         out.mayHaveSidecars = !hasOwnNetworkStack ||
-            std::ranges::count(m_services, "service:" + service.name, &ComposeService::networkMode) > 0;
+            std::ranges::contains(m_services, "service:" + service.name, &ComposeService::networkMode);
     }
 
     void addService(const ComposeService& service)
@@ -438,12 +438,12 @@ bool connectMachines(
             server.qualifyName(" on " + server.machine);
         else
             server.name = *alias;
-        server.names.insert(server.names.end(), machineNames.begin(), machineNames.end());
+        server.names.append_range(machineNames);
         server.machineNames = machineNames;
         for (const auto& [name, address] : extraHosts)
             if (machineNames.contains(address))
                 server.addressByName.emplace(name, address);
-        const bool usesHostNetwork = std::ranges::find(server.names, "localhost") != server.names.end();
+        const bool usesHostNetwork = std::ranges::contains(server.names, "localhost");
         if (server.kind == ServerKind::Alertmanager && !usesHostNetwork) {
             server.gossipIngressPorts = findGossipPorts(server);
             server.detectsOwnAddress = Tristate::No; // other machines cannot reach the container address
@@ -485,7 +485,7 @@ void readProject(DeploymentInput& input, const compose::ComposeProject& project)
         const auto source = isRenderable ? renderProject(input, project, machine) : project;
         ProjectReader reader(input, source, machine);
         reader.read();
-        extraHosts.insert(extraHosts.end(), reader.extraHosts().begin(), reader.extraHosts().end());
+        extraHosts.append_range(reader.extraHosts());
         usesExternalNetwork = usesExternalNetwork || reader.usesExternalNetwork();
     }
     Deployment& deployment = input.deployment;

@@ -250,7 +250,7 @@ DeployedServer makeServer(DeploymentInput& input, const DockerContainer& contain
 {
     std::vector<SourceValue> command = container.entrypoint.value_or(std::vector<SourceValue>{});
     if (container.arguments)
-        command.insert(command.end(), container.arguments->begin(), container.arguments->end());
+        command.append_range(*container.arguments);
     const bool hasNoWrapper = beginsWithServer(command);
     command = shell::unwrapShellCommand(std::move(command));
 

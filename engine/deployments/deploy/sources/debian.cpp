@@ -93,7 +93,7 @@ public:
         auto words = systemd::expandExecLine(unit.command, m_environment, m_isEnvironmentKnown);
         for (SourceValue& word : words) // systemd expands the instance and host name
             for (const auto* specifier : {"%i", "%I", "%H"})
-                word.known = word.known && word.value.find(specifier) == std::string::npos;
+                word.known = word.known && !word.value.contains(specifier);
         if (m_key.etcFolder == "-" || m_key.name.ends_with('@'))
             m_gaps.push_back({.reason = Gap::Reason::Assumed,
                 .aspect = ServerAspect::Replicas,
@@ -184,7 +184,7 @@ private:
         if (container.name.empty())
             container.name = m_key.name;
         container.location = primaryLocation();
-        container.gaps.insert(container.gaps.end(), m_gaps.begin(), m_gaps.end());
+        container.gaps.append_range(m_gaps);
         resolveMounts(container.volumes);
         const bool needsPublishedPorts = run.networks.empty() || run.networks.front() == "bridge";
         // peers need the host's address
@@ -314,8 +314,8 @@ private:
             const auto found = m_input.files.find(resolvePath(folder, "hosts"));
             if (found != m_input.files.end())
                 for (const auto& [address, names] : readHosts(found->second))
-                    if (std::ranges::find(addresses, address) != addresses.end()) {
-                        server.names.insert(server.names.end(), names.begin(), names.end());
+                    if (std::ranges::contains(addresses, address)) {
+                        server.names.append_range(names);
                         for (const std::string& name : names)
                             server.addressByName.emplace(name, address);
                         server.areNamesKnown = true;

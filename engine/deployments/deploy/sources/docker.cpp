@@ -22,8 +22,8 @@ bool isDockerScript(const std::string& name, const std::string& text)
 {
     const auto file = fileNameOf(name);
     const bool isShell = file.ends_with(".sh") || file.ends_with(".bash") || text.starts_with("#!");
-    const auto mentionsRuntime = text.find("docker") != std::string::npos || text.find("podman") != std::string::npos;
-    return isShell && mentionsRuntime && text.find(" run") != std::string::npos;
+    const auto mentionsRuntime = text.contains("docker") || text.contains("podman");
+    return isShell && mentionsRuntime && text.contains(" run");
 }
 
 /// Removes all digits, so that "vm1.sh" and "vm2.sh" both become "vm.sh".
@@ -91,7 +91,7 @@ public:
         for (DockerRun& run : runs) {
             if (run.container.name.empty())
                 run.container.name = imageName(run.container.image.value);
-            run.container.gaps.insert(run.container.gaps.end(), gaps.begin(), gaps.end());
+            run.container.gaps.append_range(gaps);
         }
         if (!gaps.empty() && runs.empty() && mentionsServers(m_input.files.at(name)))
             m_input.deployment.gaps.push_back(
@@ -135,7 +135,7 @@ private:
         if (network == "host") {
             container.names = {"localhost", "127.0.0.1"};
             container.detectsOwnAddress = Tristate::Yes; // the host's address
-        } else if (std::ranges::find(defaultNetworks, network) != defaultNetworks.end()) {
+        } else if (std::ranges::contains(defaultNetworks, network)) {
             container.detectsOwnAddress = Tristate::Yes; // but it has no DNS name
             container.needsPublishedPorts = true;
         } else if (network == "none" || network.starts_with("container:")) {
@@ -180,7 +180,7 @@ private:
             return; // It only runs a tool from the image of a server.
         deployment.servers.push_back(std::move(server));
         // An unresolved variable in the name means that any number of these containers may run.
-        if (container.name.find("${") != std::string::npos)
+        if (container.name.contains("${"))
             markReplicaCountUnknown(deployment, deployment.servers.back());
     }
 

@@ -66,7 +66,7 @@ public:
             name = word.value.substr(2, equals == std::string::npos ? equals : equals - 2);
             if (equals != std::string::npos)
                 value.value = word.value.substr(equals + 1);
-            else if (std::ranges::find(runSwitches, name) == runSwitches.end())
+            else if (!std::ranges::contains(runSwitches, name))
                 consumeValue();
             return true;
         }
@@ -151,7 +151,7 @@ void parseMountOption(const SourceValue& spec, ContainerVolume& volume)
                 : value == "tmpfs"        ? ContainerVolume::Type::Tmpfs
                                           : ContainerVolume::Type::Named;
         else if (key == "source" || key == "src")
-            volume.source = {.value = value, .location = spec.location, .known = value.find("${") == std::string::npos};
+            volume.source = {.value = value, .location = spec.location, .known = !value.contains("${")};
         else if (key == "target" || key == "dst" || key == "destination")
             volume.target = value;
     }
@@ -200,7 +200,7 @@ void addNetwork(DockerRun& run, const std::string& spec)
 {
     const bool joinsOtherNamespace = spec.starts_with("container:") || spec.starts_with("ns:");
     const auto colon = joinsOtherNamespace ? std::string::npos : spec.find(':');
-    const bool isDockerSyntax = colon == std::string::npos && spec.find('=') != std::string::npos;
+    const bool isDockerSyntax = colon == std::string::npos && spec.contains('=');
     std::string name = isDockerSyntax ? "" : spec.substr(0, colon);
     const std::string options = spec.substr(isDockerSyntax ? 0 : std::min(name.size() + 1, spec.size()));
     for (const std::string& part : splitAt(options, ',')) {

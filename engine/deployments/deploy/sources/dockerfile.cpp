@@ -133,7 +133,7 @@ private:
         const bool copiesFromStage =
             std::ranges::any_of(words, [](const SourceValue& word) { return word.value.starts_with("--from="); });
         if (copiesFromStage || !paths.back().value.starts_with('/')) {
-            if (paths.front().value.find(".y") != std::string::npos || paths.back().value.starts_with("/etc/"))
+            if (paths.front().value.contains(".y") || paths.back().value.starts_with("/etc/"))
                 addSkippedGap(paths.front().location,
                     I18n::tr("HA Lab does not follow copies from other stages, or to relative paths."));
             return;
@@ -180,7 +180,7 @@ void applyDockerfile(
         stage.read(instruction);
     DockerContainer& lastStage = stage.currentStage;
     container.image = lastStage.image;
-    container.gaps.insert(container.gaps.end(), lastStage.gaps.begin(), lastStage.gaps.end());
+    container.gaps.append_range(lastStage.gaps);
     if (!container.entrypoint && lastStage.entrypoint)
         container.entrypoint = lastStage.entrypoint;
     else if (container.entrypoint)
@@ -190,7 +190,7 @@ void applyDockerfile(
     container.environment.merge(lastStage.environment);
     // Mounts hide what was copied to the same path.
     for (ContainerVolume& volume : lastStage.volumes)
-        if (std::ranges::find(container.volumes, volume.target, &ContainerVolume::target) == container.volumes.end())
+        if (!std::ranges::contains(container.volumes, volume.target, &ContainerVolume::target))
             container.volumes.push_back(std::move(volume));
 }
 

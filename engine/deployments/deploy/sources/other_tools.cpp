@@ -16,7 +16,7 @@ namespace {
 
 bool containsAny(std::string_view text, std::initializer_list<std::string_view> words)
 {
-    return std::ranges::any_of(words, [&](std::string_view word) { return text.find(word) != std::string_view::npos; });
+    return std::ranges::any_of(words, [&](std::string_view word) { return text.contains(word); });
 }
 
 bool hasYamlExtension(std::string_view name) { return name.ends_with(".yml") || name.ends_with(".yaml"); }

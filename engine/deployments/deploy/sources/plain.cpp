@@ -17,8 +17,8 @@ namespace {
 
 bool mayBeConfiguration(const std::string& text)
 {
-    return text.find("scrape_configs") != std::string::npos || text.find("rule_files") != std::string::npos ||
-        text.find("alertmanagers") != std::string::npos || text.find("receivers") != std::string::npos;
+    return text.contains("scrape_configs") || text.contains("rule_files") || text.contains("alertmanagers") ||
+        text.contains("receivers");
 }
 
 std::string_view programName(ServerKind kind) { return kind == ServerKind::Prometheus ? "prometheus" : "alertmanager"; }

@@ -23,7 +23,7 @@ constexpr std::array<std::string_view, 19> booleanFlags{"agent", "auto-gomaxproc
 
 bool isBooleanFlag(std::string_view name)
 {
-    return name.starts_with("no-") || std::ranges::find(booleanFlags, name) != booleanFlags.end();
+    return name.starts_with("no-") || std::ranges::contains(booleanFlags, name);
 }
 
 /// Returns the server kind that an image or program name indicates.
@@ -41,7 +41,7 @@ ServerKind kindOfName(std::string_view name)
 bool isTool(std::string_view program)
 {
     constexpr std::array<std::string_view, 7> tools{"amtool", "cat", "chmod", "chown", "cp", "promtool", "sleep"};
-    return std::ranges::find(tools, fileNameOf(program)) != tools.end();
+    return std::ranges::contains(tools, fileNameOf(program));
 }
 
 std::string_view flagName(std::string_view argument)
@@ -53,7 +53,7 @@ std::string_view flagName(std::string_view argument)
 }
 
 /// Returns true if `text` is known and has no template such as "{{ peers }}", which could expand to anything.
-bool isResolved(const SourceValue& text) { return text.known && text.value.find("{{") == std::string::npos; }
+bool isResolved(const SourceValue& text) { return text.known && !text.value.contains("{{"); }
 
 /// Returns true if at least the flag name can be read: the argument is resolved or has the form "name=value".
 bool hasKnownFlagName(const SourceValue& argument) { return isResolved(argument) || argument.value.contains('='); }
@@ -76,7 +76,7 @@ ServerKind detectServerKind(std::string_view image, const std::vector<SourceValu
     for (const SourceValue& argument : arguments) {
         const auto name = flagName(argument.value);
         const bool isProgram = name.empty() && !std::exchange(isValue, false);
-        isValue = !name.empty() && !isBooleanFlag(name) && argument.value.find('=') == std::string::npos;
+        isValue = !name.empty() && !isBooleanFlag(name) && !argument.value.contains('=');
         if (isProgram)
             if (const auto byProgram = kindOfName(fileNameOf(argument.value)); byProgram != ServerKind::Other)
                 return byProgram;
@@ -143,7 +143,7 @@ bool startsServerDirectly(const std::vector<SourceValue>& command)
     const auto firstFlag =
         std::ranges::find_if(command, [](const SourceValue& word) { return word.value.starts_with('-'); });
     return firstFlag == command.begin() || std::any_of(command.begin(), firstFlag, [&](const SourceValue& word) {
-        return std::ranges::find(programs, fileNameOf(word.value)) != programs.end();
+        return std::ranges::contains(programs, fileNameOf(word.value));
     });
 }
 
@@ -167,7 +167,7 @@ bool hasDirectEntrypoint(std::string_view image)
     constexpr std::array<std::string_view, 6> vendorPrefixes{"bitnami/", "bitnamilegacy/", "ubuntu/",
         "rancher/mirrored-prometheus-", "rancher/prom-", "rancher/mirrored-prom-"};
     const auto hasPrefix = [&](std::string_view prefix) {
-        return image.starts_with(prefix) || image.find("/" + std::string(prefix)) != std::string_view::npos;
+        return image.starts_with(prefix) || image.contains("/" + std::string(prefix));
     };
     // Mirrors count too: "registry.example.com/mirror/prom/alertmanager:v0.28.1".
     return std::ranges::any_of(vendorPrefixes, hasPrefix) ||

@@ -32,15 +32,15 @@ bool isYaml(std::string_view name)
 bool looksLikeDeploymentFile(std::string_view name, std::string_view text)
 {
     const auto hasTopLevelKey = [&](const std::string& key) {
-        return text.starts_with(key) || text.find("\n" + key) != std::string_view::npos;
+        return text.starts_with(key) || text.contains("\n" + key);
     };
-    const auto contains = [&](std::string_view word) { return text.find(word) != std::string_view::npos; };
+    const auto contains = [&](std::string_view word) { return text.contains(word); };
     const auto fileName = fileNameOf(name);
     const bool isValues = contains("prometheusSpec") || contains("alertmanagerSpec") ||
         hasTopLevelKey("serverFiles:") ||
-        (fileName.find("values") != std::string_view::npos &&
+        (fileName.contains("values") &&
             (hasTopLevelKey("alertmanager:") || (hasTopLevelKey("config:") && contains("receivers:"))));
-    return isValues || fileName.find("compose") != std::string_view::npos || fileName.starts_with("kustomization.") ||
+    return isValues || fileName.contains("compose") || fileName.starts_with("kustomization.") ||
         hasTopLevelKey("scrape_configs:") || hasTopLevelKey("rule_files:") ||
         (hasTopLevelKey("route:") && hasTopLevelKey("receivers:")) ||
         ((hasTopLevelKey("services:") || (hasTopLevelKey("apiVersion:") && !kubernetes::containsOnlyCrds(text))) &&
@@ -58,7 +58,7 @@ void reportInvalidYaml(DeploymentInput& input)
         auto syntaxError = document.known && document.root == nullptr ? findYamlError(document) : std::nullopt;
         if (!syntaxError || !reported.emplace(syntaxError->file, syntaxError->line).second)
             return;
-        if (document.text.find("{{") == std::string::npos && document.text.find("{%") == std::string::npos)
+        if (!document.text.contains("{{") && !document.text.contains("{%"))
             input.errors.push_back(std::move(*syntaxError));
         else if (!isMounted)
             input.deployment.gaps.push_back({.reason = Gap::Reason::Unreadable,
@@ -103,7 +103,7 @@ void addCommonGaps(Deployment& deployment)
         }
         validateRelease(server);
         if (!server.isEnvironmentKnown && server.areNamesKnown &&
-            std::ranges::find(server.gaps, ServerAspect::Environment, &Gap::aspect) == server.gaps.end())
+            !std::ranges::contains(server.gaps, ServerAspect::Environment, &Gap::aspect))
             server.gaps.push_back({.reason = Gap::Reason::Unknown,
                 .aspect = ServerAspect::Environment,
                 .location = server.location,

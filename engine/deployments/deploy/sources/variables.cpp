@@ -146,7 +146,7 @@ SourceValue interpolateVariables(
 {
     VariableExpander expander(variables, referenced);
     SourceValue out{.value = expander.expand(text), .location = std::move(location)};
-    out.known = expander.isKnown() && out.value.find("{{") == std::string::npos; // an unrendered template
+    out.known = expander.isKnown() && !out.value.contains("{{"); // an unrendered template
     return out;
 }
 

@@ -46,7 +46,7 @@ void removeFlowElement(deploy::AnnotatedLines& lines, LinePosition begin, const 
         const char before = end.byte == 0 ? ' ' : text[end.byte - 1];
         if (quote != 0)
             quote = c == quote && before != '\\' ? char{} : quote;
-        else if ((c == '"' || c == '\'') && std::string_view(" [{,:").find(before) != std::string_view::npos)
+        else if ((c == '"' || c == '\'') && std::string_view(" [{,:").contains(before))
             quote = c;
         else if (c == '[' || c == '{')
             ++depth;

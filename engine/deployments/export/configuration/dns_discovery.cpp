@@ -76,7 +76,7 @@ void replaceWithStaticConfigs(
 std::string replaceDnsDiscovery(const ExportPlan& plan, const std::string& text)
 {
     const auto root = yaml::load(text, {}, yaml::Dialect::GoV2);
-    if (!root || text.find("dns_sd_configs") == std::string::npos)
+    if (!root || !text.contains("dns_sd_configs"))
         return text;
     std::vector<std::pair<const yaml::Member*, std::string>> replacements;
     for (const char* list : {"alerting.alertmanagers", "scrape_configs"})

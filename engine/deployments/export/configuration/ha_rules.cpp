@@ -240,7 +240,7 @@ std::vector<RuleScenario> listRuleScenarios(const ExportPlan& plan, const HaRule
     const std::string& text, const std::set<std::string>& takenNames)
 {
     const auto hasAlert = [&](std::string_view name) {
-        return text.find("- alert: " + chooseAlertName(std::string(name), takenNames) + "\n") != std::string::npos;
+        return text.contains("- alert: " + chooseAlertName(std::string(name), takenNames) + "\n");
     };
     const auto alertNamed = [&](std::string_view name) {
         return model::Labels{
@@ -253,7 +253,7 @@ std::vector<RuleScenario> listRuleScenarios(const ExportPlan& plan, const HaRule
         if (std::ranges::contains(
                 std::array<std::string_view, 3>{"PrometheusDown", "AlertmanagerAlone", "PrometheusCannotNotify"},
                 cause.alert))
-            deadMachine.series.insert(deadMachine.series.end(), faulty.begin(), faulty.end());
+            deadMachine.series.append_range(faulty);
         if (!hasAlert(cause.alert))
             continue;
         std::ranges::move(seriesOfCause(cause, options, false), std::back_inserter(out.front().series));
@@ -264,7 +264,7 @@ std::vector<RuleScenario> listRuleScenarios(const ExportPlan& plan, const HaRule
     if (hasAlert("AlertmanagerAlone") && plan.prometheus.size() > 1 && plan.prometheus.shardCount == 1)
         out.push_back(std::move(deadMachine));
     for (RuleScenario& scenario : out)
-        if (text.find("- alert: " + yaml::quoteScalar(plan.heartbeatAlert) + "\n") != std::string::npos)
+        if (text.contains("- alert: " + yaml::quoteScalar(plan.heartbeatAlert) + "\n"))
             scenario.alerts.push_back({{"alertname", plan.heartbeatAlert}, {"severity", "none"}});
     return out;
 }
@@ -275,7 +275,7 @@ bool isAddedAlert(std::string_view name)
 {
     while (name.starts_with("Pair")) // see chooseAlertName()
         name.remove_prefix(std::string_view("Pair").size());
-    return std::ranges::find(addedAlertCauses, name, &AddedAlertCause::alert) != addedAlertCauses.end();
+    return std::ranges::contains(addedAlertCauses, name, &AddedAlertCause::alert);
 }
 
 std::string findPagingSeverity(const deploy::Deployment& deployment)

@@ -50,7 +50,7 @@ void completeAlertingSettings(const deploy::PrometheusSetup& setup, const yaml::
         deploy::kubernetes::mergePatch(
             entries[i], alertmanagerDiscoveryOf(endpoints[i], setup.alertmanagers[i].targets.staticTargets));
     const auto& moreEntries = yaml::itemsOf(yaml::memberOf(&spec, "additionalAlertManagerConfigs"));
-    entries.insert(entries.end(), moreEntries.begin(), moreEntries.end());
+    entries.append_range(moreEntries);
     auto rules = yaml::itemsOf(yaml::memberOf(&spec, "additionalAlertRelabelConfigs"));
     const yaml::Node* label = yaml::memberOf(&spec, "replicaExternalLabelName");
     if (const std::string name = label != nullptr ? label->scalar : "prometheus_replica"; !name.empty())

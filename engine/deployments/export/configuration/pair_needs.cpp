@@ -34,7 +34,7 @@ void collectAddresses(const yaml::Node& node, std::string_view key, std::set<std
         collectAddresses(item, key, out);
     for (const auto& [name, value] : node.members)
         collectAddresses(value, name.scalar, out);
-    const bool isUrl = node.scalar.find("://") != std::string::npos;
+    const bool isUrl = node.scalar.contains("://");
     // A probe's exporter is in a replacement. The URLs that it probes are its own business.
     if (key == "replacement" ? lint::parseHostAndPort(node.scalar).port != 0 && !isUrl
             : isUrl          ? key.ends_with("url") || key == "server" || key == "api_server"

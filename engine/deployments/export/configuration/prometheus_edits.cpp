@@ -226,7 +226,7 @@ Status PrometheusConfigEditor::resolveLabelVariables()
         const deploy::YamlPath path = externalLabelsPath / name;
         const bool expandsVariables = lint::expandsExternalLabels(server) == deploy::Tristate::Yes;
         const bool isPod = server.isOperatorManaged && pod != server.environment.end() &&
-            (value == pod->second.value || value.find("$(POD_NAME)") != std::string::npos);
+            (value == pod->second.value || value.contains("$(POD_NAME)"));
         const auto names = lint::variablesIn(value);
         const auto isSet = [&](const std::string& variable) {
             return lint::hasVariable(server, variable) == deploy::Tristate::Yes;
@@ -306,7 +306,7 @@ Status PrometheusConfigEditor::ensureReplicaLabel(bool isShared)
     for (std::size_t i = 0; labels != nullptr && i < labels->members.size(); ++i)
         existingLabels.emplace_back(labels->members[i].key.scalar, labels->members[i].value.scalar);
     for (const auto& [name, value] : existingLabels)
-        if (replicaLabelNames.contains(name) && isShared && value.find("${REPLICA}") == std::string::npos)
+        if (replicaLabelNames.contains(name) && isShared && !value.contains("${REPLICA}"))
             HALAB_TRY(file.replace(externalLabelsPath / name, "${REPLICA}", reasons::replicaLabel));
     if (hasUniqueSiteLabels ||
         std::ranges::any_of(existingLabels, [&](const auto& label) { return replicaLabelNames.contains(label.first); }))

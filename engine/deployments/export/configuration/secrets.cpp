@@ -52,7 +52,7 @@ bool prometheusHasFileVariant(std::string_view key, std::string_view parent)
     constexpr auto known = std::to_array<std::pair<std::string_view, std::string_view>>({{"basic_auth", "password"},
         {"authorization", "credentials"}, {"oauth2", "client_secret"}, {"tls_config", "key"},
         {"tls_server_config", "key"}, {"marathon_sd_configs", "auth_token"}, {"scaleway_sd_configs", "secret_key"}});
-    return key == "bearer_token" || std::ranges::find(known, std::pair(parent, key)) != known.end();
+    return key == "bearer_token" || std::ranges::contains(known, std::pair(parent, key));
 }
 
 struct SecretSetting {
@@ -84,7 +84,7 @@ bool isNonSecretFileKey(std::string_view key)
 {
     constexpr auto known =
         std::to_array<std::string_view>({"ca_file", "client_ca_file", "cert_file", "username_file", "chat_id_file"});
-    return std::ranges::find(known, key) != known.end();
+    return std::ranges::contains(known, key);
 }
 
 /// Collects the settings whose entire value is a secret, and the `_file` settings for credentials and certificates.
@@ -166,7 +166,7 @@ bool isPublicUrl(const ExportPlan& plan, const SecretSetting& secret)
     if (!url)
         return false;
     const bool isInternalService =
-        isLabReceiverUrl(plan, secret.value) || std::ranges::count(plan.otherServiceNames, url->host) > 0;
+        isLabReceiverUrl(plan, secret.value) || std::ranges::contains(plan.otherServiceNames, url->host);
     return (key == "url" ? isInternalService : key.ends_with("api_url") && url->path.starts_with("/api/")) &&
         !redact::isSecretWebhookUrl(secret.value);
 }
@@ -348,8 +348,8 @@ Status moveSecretsToFiles(
                                     : file.replace(secret.path, text, reasons::secret));
             continue;
         }
-        const bool keepsOriginalPath = plan.platform.isForDebian && secret.value.starts_with('/') &&
-            secret.value.find("/secrets/") == std::string::npos;
+        const bool keepsOriginalPath =
+            plan.platform.isForDebian && secret.value.starts_with('/') && !secret.value.contains("/secrets/");
         if (secret.isFile && keepsOriginalPath) { // on a machine, the existing path remains valid
             addMissingValue(plan.missingValues,
                 {.kind = MissingValue::Kind::SecretFile,

@@ -17,7 +17,7 @@ namespace {
 
 bool yamlContainsText(const yaml::Node& node, std::string_view word)
 {
-    return node.scalar.find(word) != std::string::npos ||
+    return node.scalar.contains(word) ||
         std::ranges::any_of(node.items, [&](const yaml::Node& item) { return yamlContainsText(item, word); }) ||
         std::ranges::any_of(
             node.members, [&](const yaml::Member& member) { return yamlContainsText(member.value, word); });

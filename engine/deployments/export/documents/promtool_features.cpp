@@ -27,7 +27,7 @@ constexpr auto promtoolFeatures = std::to_array<PromtoolFeature>({
 
 bool isEnabledOnServers(const PromtoolFeature& feature, const ExportPlan& plan)
 {
-    return joined(plan.prometheus.arguments).find(feature.name) != std::string::npos;
+    return joined(plan.prometheus.arguments).contains(feature.name);
 }
 
 bool needsFeature(const DeployedRule& rule, const PromtoolFeature& feature)

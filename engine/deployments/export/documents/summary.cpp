@@ -136,7 +136,7 @@ std::vector<ExportSummaryLine> summarizeExport(const ExportResult& exported)
             I18n::tr("%n line looks as if it held a secret. README.md names it.|%n lines look as if they held a "
                      "secret. README.md names them.",
                 nullptr, asCount(exported.suspectedSecrets.size()))});
-    if (std::ranges::count(out, Tone::Error, &ExportSummaryLine::tone) > 0) // nothing is green beside an error
+    if (std::ranges::contains(out, Tone::Error, &ExportSummaryLine::tone)) // nothing is green beside an error
         for (ExportSummaryLine& line : out)
             line.tone = line.tone == Tone::Good ? Tone::Plain : line.tone;
     return out;

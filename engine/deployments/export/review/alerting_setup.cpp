@@ -73,7 +73,7 @@ AlertSender makeAlertSender(
 void collectRouteExamples(
     const deploy::DeployedRoute& route, std::vector<model::Matcher> matchers, std::set<model::Labels>& out)
 {
-    matchers.insert(matchers.end(), route.matchers.begin(), route.matchers.end());
+    matchers.append_range(route.matchers);
     out.insert(withExampleValues({}, matchers));
     for (const deploy::DeployedRoute& child : route.routes)
         collectRouteExamples(child, matchers, out);

@@ -59,8 +59,8 @@ std::string explainDeadAddress(
     const auto isGiven = [&](const std::string& url) { return authorityOf(url) == address; };
     const bool isGivenUrl = isGiven(plan.options->notificationUrl) || isGiven(plan.options->heartbeatUrl);
     const auto isServer = [&, &host = host](std::string PlannedServer::*field) {
-        return std::ranges::count(plan.prometheus.members, host, field) > 0 ||
-            std::ranges::count(plan.alertmanager.members, host, field) > 0;
+        return std::ranges::contains(plan.prometheus.members, host, field) ||
+            std::ranges::contains(plan.alertmanager.members, host, field);
     };
     if (isLabReceiverUrl(plan, "http://" + address) || isServer(&PlannedServer::host))
         return {};

@@ -105,8 +105,7 @@ EffectiveSetting toPlatformSetting(const std::string& name, const yaml::Node& no
     }
     for (const yaml::Node& item : node.items) {
         const std::string itemName = memberText(&item, "name");
-        const bool isNew =
-            !itemName.empty() && std::ranges::count(out.children, itemName, &EffectiveSetting::name) == 0;
+        const bool isNew = !itemName.empty() && !std::ranges::contains(out.children, itemName, &EffectiveSetting::name);
         yaml::Node content = item;
         if (isNew)
             takeMember(content, "name");
@@ -209,7 +208,7 @@ void EffectiveSettingsReader::resolveTargets(const deploy::DeployedServer& serve
         for (const yaml::Node& pattern : yaml::itemsOf(yaml::memberOf(&list, "files")))
             for (const deploy::ServerFile* file :
                 ServerFileIndex(server, mainConfigFile(server)).findMatches(pattern.scalar))
-                groups.insert(groups.end(), parse(*file).items.begin(), parse(*file).items.end());
+                groups.append_range(parse(*file).items);
     std::map<std::string, std::set<std::string>> labelsByAddress;
     for (yaml::Node& group : groups) {
         const std::string labels = summarizeYaml(takeMember(group, "labels"));

@@ -133,7 +133,7 @@ void addRemovedSecrets(const std::vector<ExportedFile>& files, std::vector<Missi
                 owner = trimmed(std::string_view(text).substr(text.find(' ')), " '\"");
                 ownerIndent = deploy::indentOf(line);
             }
-            if (text.find(secretPlaceholder) == std::string::npos)
+            if (!text.contains(secretPlaceholder))
                 continue;
             const std::string instruction = describeRemovedSecret(text, owner);
             auto value = std::ranges::find(out, instruction, &MissingValue::instruction);
@@ -156,7 +156,7 @@ void addUnexpandedVariables(const deploy::AnnotatedLines& lines, std::vector<Mis
             const std::string name(text.substr(at, text.find('}', at) + 1 - at));
             const bool isEscaped = at > 0 && text[at - 1] == '$';
             if (!isEscaped && name != "${REPLICA}" && variable.matches(name) &&
-                all.find("<" + name.substr(2, name.size() - 3) + ">") == std::string::npos) // a regex group
+                !all.contains("<" + name.substr(2, name.size() - 3) + ">")) // a regex group
                 addMissingValue(out,
                     {.kind = ValueKind::Placeholder,
                         .name = name,

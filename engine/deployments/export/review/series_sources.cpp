@@ -143,8 +143,8 @@ private:
         if (resource.watchesServers)
             return;
         SeriesSource source{.job = job.name.value, .isJobCertain = false};
-        const bool readsMountedFile = job.canonicalSettings.find("\"/etc/prometheus/secrets/") != std::string::npos ||
-            job.canonicalSettings.find("\"/etc/prometheus/configmaps/") != std::string::npos;
+        const bool readsMountedFile = job.canonicalSettings.contains("\"/etc/prometheus/secrets/") ||
+            job.canonicalSettings.contains("\"/etc/prometheus/configmaps/");
         if (!m_plan.selection.keepsSelectorOf(resource.kind))
             addLost(std::move(source),
                 formatText(
@@ -181,7 +181,7 @@ private:
         if (addresses.empty() && job.targets.discoveryKeys.empty())
             return hasServers ? addServerJob(name) : void();
         const std::string lost = formatText(I18n::tr("The export does not scrape the targets of the job %1."), {name});
-        const bool isExported = std::ranges::count(m_plan.prometheus.members, &server, &PlannedServer::server) > 0;
+        const bool isExported = std::ranges::contains(m_plan.prometheus.members, &server, &PlannedServer::server);
         if (!isExported || !m_exportedJobs.contains(name))
             return addLost({.job = name}, lost);
         for (const deploy::SourceValue& key : job.targets.discoveryKeys)
@@ -197,10 +197,10 @@ private:
                     return addLost({.job = name}, lost);
         if (m_droppedSettings.contains(name))
             return addLost({.job = name}, m_droppedSettings.at(name), AlertFate::MaybeLost);
-        addresses.insert(addresses.end(), job.targets.fileSdPatterns.begin(), job.targets.fileSdPatterns.end());
+        addresses.append_range(job.targets.fileSdPatterns);
         const auto missing = std::ranges::find_if(m_missingValues, [&](const MissingValue& value) {
-            const bool isExporter = value.kind == MissingValue::Kind::DeadAddress &&
-                job.canonicalSettings.find('"' + value.name + '"') != std::string::npos;
+            const bool isExporter =
+                value.kind == MissingValue::Kind::DeadAddress && job.canonicalSettings.contains('"' + value.name + '"');
             const bool isSecret = value.kind == MissingValue::Kind::SecretFile &&
                 m_exportedSettings.at(name).contains('"' + value.text + '"');
             return isExporter || isSecret || std::ranges::contains(addresses, value.name);

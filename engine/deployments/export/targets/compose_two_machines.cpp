@@ -257,8 +257,8 @@ void writeComposeTwoMachines(const ExportPlan& plan, ExportResult& out)
             text += renderMultiMachineService(*group, plan);
             volumes += "  " + programName(group->kind) + ":\n";
         }
-    const bool hasIpv6 = std::ranges::any_of(
-        plan.machineAddresses, [](const std::string& address) { return address.find(':') != std::string::npos; });
+    const bool hasIpv6 =
+        std::ranges::any_of(plan.machineAddresses, [](const std::string& address) { return address.contains(':'); });
     if (hasIpv6) {
         text +=
             "# Without it, the containers cannot reach an IPv6 address.\nnetworks:\n  default: {enable_ipv6: true}\n\n";

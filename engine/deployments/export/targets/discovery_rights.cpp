@@ -72,8 +72,8 @@ DiscoveryPermissions requiredPermissions(const ExportPlan& plan)
             if (member.key.text() == "kubernetes_sd_configs")
                 for (const yaml::Node& discovery : yaml::itemsOf(&member.value))
                     addDiscoveryPermissions(discovery, out);
-            out.scrapesClusterComponents = out.scrapesClusterComponents ||
-                member.value.scalar.find("kubernetes.io/serviceaccount/token") != std::string::npos;
+            out.scrapesClusterComponents =
+                out.scrapesClusterComponents || member.value.scalar.contains("kubernetes.io/serviceaccount/token");
             visit(member.value);
         }
     };

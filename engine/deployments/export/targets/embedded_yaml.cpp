@@ -19,7 +19,7 @@ bool quoteStringSettings(yaml::Node& node, bool isString)
         "interval", "job_name", "keep_firing_for", "labels", "match", "match_re", "name", "params", "query_offset",
         "receiver", "record", "regex", "replacement", "source_match", "target_match"});
     bool isChanged = isString && node.kind == yaml::Node::Kind::Scalar && yaml::tagOf(node) != "!!str";
-    node.quoted = node.quoted || isChanged || node.scalar.find('\n') != std::string::npos;
+    node.quoted = node.quoted || isChanged || node.scalar.contains('\n');
     for (yaml::Node& item : node.items)
         isChanged = quoteStringSettings(item, isString) || isChanged;
     for (auto& [key, value] : node.members) {

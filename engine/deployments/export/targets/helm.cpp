@@ -203,8 +203,8 @@ std::string chartJobsYaml(const ExportPlan& plan, const std::vector<EmbeddedJob>
 std::string chartMonitorYaml(const ServerGroup& group, const std::vector<EmbeddedJob>& jobs)
 {
     const std::string& host = group.members.front().host;
-    const auto job = std::ranges::find_if(jobs,
-        [&](const EmbeddedJob& candidate) { return deploy::textOf(candidate.lines).find(host) != std::string::npos; });
+    const auto job = std::ranges::find_if(
+        jobs, [&](const EmbeddedJob& candidate) { return deploy::textOf(candidate.lines).contains(host); });
     if (!group.web.hasTls || job == jobs.end())
         return {};
     yaml::Node tls = toOperatorTlsConfig(yaml::memberOf(&job->node, "tls_config"));
@@ -263,7 +263,7 @@ deploy::AnnotatedLines ruleValues(const ExportPlan& plan, bool hasChartRules, Ex
         const std::string text = deploy::textOf(file.groups);
         names.insert(file.name);
         hasDownRule = hasDownRule || text == downRule.text ||
-            (!file.isGenerated && text.find("endpoint=\"http-web\"} == 1) <") != std::string::npos);
+            (!file.isGenerated && text.contains("endpoint=\"http-web\"} == 1) <"));
     }
     if (plan.prometheus.size() > 1 && !hasDownRule)
         files.push_back({.name = claimResourceName("servers", names), .groups = deploy::linesOf(downRule.text)});

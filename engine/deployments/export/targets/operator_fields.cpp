@@ -58,7 +58,7 @@ const OperatorFields& operatorFieldsOf(deploy::ServerKind kind)
     constexpr Type text = Type::Text, literal = Type::Literal, keyword = Type::Keyword, file = Type::SecretFile,
                    value = Type::SecretValue;
     const auto with = [](OperatorFields fields, const OperatorFields& more) {
-        fields.insert(fields.end(), more.begin(), more.end());
+        fields.append_range(more);
         return fields;
     };
     static const OperatorFields relabelling{{"source_labels"}, {"separator"}, {"regex"}, {"modulus", literal},
@@ -162,7 +162,7 @@ constexpr auto operatorKeywords = std::to_array<std::pair<std::string_view, std:
 std::string inWholeUnits(const std::string& text)
 {
     const auto duration = parseGoDuration(text);
-    if (!duration || text.find('.') == std::string::npos)
+    if (!duration || !text.contains('.'))
         return text;
     const auto count = std::chrono::duration_cast<std::chrono::milliseconds>(*duration).count();
     return count % 1000 == 0 ? std::to_string(count / 1000) + "s" : std::to_string(count) + "ms";

@@ -28,7 +28,7 @@ std::vector<yaml::Node> sortOperatorFlags(const ExportPlan& plan, const ServerGr
         const std::string value = argument.substr(std::min(equals + 1, argument.size()));
         if (name == "enable-feature") {
             for (const std::string& feature : splitAt(value, ','))
-                if (std::ranges::find(features, feature, &yaml::Node::scalar) == features.end())
+                if (!std::ranges::contains(features, feature, &yaml::Node::scalar))
                     features.push_back(yaml::makeStringNode(feature));
         } else if (hasOperatorField(group.kind, name)) {
             ensureMember(flags, name) = yaml::makeStringNode(!value.empty() ? value

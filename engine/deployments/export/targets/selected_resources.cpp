@@ -58,7 +58,7 @@ std::string alsoAccept(yaml::Node& selector, const std::string& key, const std::
         if (memberText(&expression, "key") != key || memberText(&expression, "operator") != "In")
             continue;
         auto values = takeMember(expression, "values").items;
-        if (std::ranges::count(values, value, &yaml::Node::scalar) == 0)
+        if (!std::ranges::contains(values, value, &yaml::Node::scalar))
             values.push_back(yaml::makeStringNode(value));
         other = values.front().scalar == value ? other : values.front().scalar;
         ensureMember(expression, "values") = yaml::makeListNode(std::move(values));

@@ -56,12 +56,12 @@ bool isJobNamedByRules(const deploy::PrometheusSetup& setup, const std::string& 
         if (const auto expression = promql::parseOfAnyRelease(rule.expression.value))
             for (const promql::VectorSelector* selector : promql::allSelectors(*expression))
                 for (const model::Matcher& matcher : selector->matchers)
-                    if (matcher.name() == "job" && matcher.value().find(job) != std::string::npos)
+                    if (matcher.name() == "job" && matcher.value().contains(job))
                         return true;
     // Recording rules are available only as text.
     const std::string recorded = joined(setup.recordingRules);
     return std::ranges::any_of(
-        std::string_view("\"'|*("), [&](char before) { return recorded.find(before + job) != std::string::npos; });
+        std::string_view("\"'|*("), [&](char before) { return recorded.contains(before + job); });
 }
 
 Status keepLabelsOfServerMonitors(PrometheusConfigEditor& editor)

@@ -122,7 +122,7 @@ std::string customExternalUrl(const ServerGroup& group, std::size_t member)
     const auto url = text != nullptr && text->known ? parseUrl(text->value) : fail(ErrorKind::NotFound, {});
     const auto isServerHost = [&](const std::string& host) {
         return host.empty() || lint::isLoopback(host) || lint::isIpLiteral(host) || host == server->name ||
-            host == server->machine || std::ranges::find(server->names, host) != server->names.end();
+            host == server->machine || std::ranges::contains(server->names, host);
     };
     return !url || isServerHost(url->host) ? "" : text->value;
 }

@@ -70,7 +70,7 @@ const LocatedValue* findOffendingValue(const std::vector<LocatedValue>& locatedV
         if (located.line == error.line && located.column == error.column)
             return 3;
         const bool isQuoted = located.isScalar() && !located.value->scalar.empty() &&
-            error.message.find(located.value->scalar.substr(0, quotedLengthMax)) != std::string::npos;
+            error.message.contains(located.value->scalar.substr(0, quotedLengthMax));
         return isQuoted || deploy::isUnquotedPlaceholder(*located.value) ? 2 : 1;
     };
     const auto best = std::ranges::max_element(locatedValues, {}, rankOf);
@@ -99,7 +99,7 @@ bool isCausedByPlaceholder(
             });
     if (!error.unknownKey.empty())
         return deploy::hasPlaceholder(error.unknownKey);
-    if (error.message.find(" already ") != std::string::npos) // a duplicate key
+    if (error.message.contains(" already ")) // a duplicate key
         return false;
     if (located == nullptr)
         return deploy::hasPlaceholder(error.message);
@@ -109,7 +109,7 @@ bool isCausedByPlaceholder(
         return located->name() == "expr" ? deploy::hasPlaceholder(located->value->scalar)
                                          : deploy::mayBePlaceholder(located->value->scalar);
     const auto isBlamed = [&](const yaml::Node& value) {
-        const bool isQuoted = error.message.find(value.scalar) != std::string::npos;
+        const bool isQuoted = error.message.contains(value.scalar);
         return isQuoted ? deploy::mayBePlaceholder(value.scalar) && !aboutTemplate.matches(error.message)
                         : deploy::hasPlaceholder(value.scalar);
     };
@@ -185,7 +185,7 @@ private:
     {
         // Report only the first placeholder of a file.
         const bool isAlreadyReported = uncertainty == Uncertainty::Placeholder &&
-            std::ranges::count(m_rejections, uncertainty, &FileRejection::uncertainty) > 0;
+            std::ranges::contains(m_rejections, uncertainty, &FileRejection::uncertainty);
         if (isAlreadyReported || m_rejections.size() >= rejectionsMax)
             return;
         m_rejections.push_back({.server = &m_server,
@@ -229,7 +229,7 @@ private:
     void reportNewFunctionsBelow(const yaml::Node& root)
     {
         yaml::forEachNode(root, [&](const yaml::Node& node) {
-            if (node.scalar.find("{{") != std::string::npos)
+            if (node.scalar.contains("{{"))
                 reportNewFunctions(node.scalar, deploy::locationOf(node, m_document.location.file));
         });
     }

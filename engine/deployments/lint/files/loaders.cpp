@@ -131,7 +131,7 @@ std::string ServerFileValidator::cacheKey() const
 bool ServerFileValidator::hasFeature(std::string_view name) const
 {
     return std::ranges::any_of(m_server.flagsNamed("enable-feature"),
-        [&](const deploy::SourceValue* features) { return features->value.find(name) != std::string::npos; });
+        [&](const deploy::SourceValue* features) { return features->value.contains(name); });
 }
 
 Status ServerFileValidator::load(const std::string& text, ValidatedFileKind fileKind, int release) const
@@ -190,7 +190,7 @@ std::vector<LoaderError> ServerFileValidator::validate(const std::string& text, 
         std::erase_if(out, [&](const LoaderError& error) {
             return error.unknownKey.empty()
                 ? olderErrors.empty()
-                : std::ranges::find(olderErrors, error.unknownKey, &LoaderError::unknownKey) == olderErrors.end();
+                : !std::ranges::contains(olderErrors, error.unknownKey, &LoaderError::unknownKey);
         });
     }
     return out;

@@ -60,7 +60,7 @@ std::vector<CheckFinding> findScrapProblems(const Scrap& scrap)
         const auto original = originals.find(finding.location.line);
         const bool isAdded = original != originals.end() && original->second->line == 0;
         if (finding.location.file != name || isAdded ||
-            std::ranges::count(selfContainedRules, finding.rule, &LintRule::id) == 0)
+            !std::ranges::contains(selfContainedRules, finding.rule, &LintRule::id))
             continue;
         finding.location =
             original == originals.end() ? scrap.location : deploy::locationOf(*original->second, scrap.location.file);
@@ -188,8 +188,8 @@ private:
     void describeMatchers(const deploy::DeployedRoute& route)
     {
         for (const model::Matcher& matcher : route.matchers)
-            if (const std::string& value = matcher.value(); matcher.type() == model::Matcher::Type::Equal &&
-                (value.find('|') != std::string::npos || value.find(".*") != std::string::npos))
+            if (const std::string& value = matcher.value();
+                matcher.type() == model::Matcher::Type::Equal && (value.contains('|') || value.contains(".*")))
                 add(route.location.line,
                     formatText(I18n::tr("%1 matches only exactly this text. For a pattern, use =~ or match_re."),
                         {matcher.toString()}));

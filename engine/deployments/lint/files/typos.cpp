@@ -34,7 +34,7 @@ std::string withoutWordBreaks(std::string_view key)
 bool isMistypedKey(std::string_view key)
 {
     const std::string letters = withoutWordBreaks(key);
-    return std::ranges::count(commonKeys, key) == 0 && std::ranges::any_of(commonKeys, [&](std::string_view known) {
+    return !std::ranges::contains(commonKeys, key) && std::ranges::any_of(commonKeys, [&](std::string_view known) {
         return differsByOneTypo(letters, withoutWordBreaks(known));
     });
 }

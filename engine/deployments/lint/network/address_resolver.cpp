@@ -28,12 +28,12 @@ void addServerResult(ResolvedAddress& all, const ResolvedAddress& next)
         all.obstacle = next.obstacle;
         all.port = next.port;
     }
-    all.servers.insert(all.servers.end(), next.servers.begin(), next.servers.end());
+    all.servers.append_range(next.servers);
 }
 
 bool hasSocketAt(const DeployedServer& server, std::uint16_t port)
 {
-    return std::ranges::count(listSockets(server), port, &ServerSocket::port) > 0;
+    return std::ranges::contains(listSockets(server), port, &ServerSocket::port);
 }
 
 bool isPod(const DeployedServer& server)
@@ -102,7 +102,7 @@ bool mentionsHostName(const DeployedServer& server, const std::string& host)
         return flag.name != "cluster.peer" && parseHostAndPort(flag.value.value).host == host;
     };
     return isMachine || host == server.name || std::ranges::any_of(server.flags, flagHasHost) ||
-        std::ranges::count(server.publishedPorts, host, &deploy::PublishedPort::address) > 0;
+        std::ranges::contains(server.publishedPorts, host, &deploy::PublishedPort::address);
 }
 
 } // namespace
@@ -178,7 +178,7 @@ ResolvedAddress AddressResolver::resolveHost(const Request& request) const
         // No server has the port. Another program may.
         if (onMachine.size() == 1 && onMachine.front()->kind != ServerKind::Other)
             return connect(request, *onMachine.front(), request.host, request.port);
-        if (std::ranges::count(onMachine, ServerKind::Other, &DeployedServer::kind) > 0)
+        if (std::ranges::contains(onMachine, ServerKind::Other, &DeployedServer::kind))
             return {.servers = onMachine, .port = request.port};
         return withObstacle(out, AddressObstacle::NoServer);
     }
@@ -280,7 +280,7 @@ ResolvedAddress AddressResolver::resolveOwnName(const Request& request, const Se
         const auto& mappings = server->publishedPorts;
         const auto published = std::ranges::find(mappings, request.port, &deploy::PublishedPort::hostPort);
         const bool isOnlyHostPort = request.port != 0 && published != mappings.end() && !isAnyListening &&
-            !m_deployment.isLab && std::ranges::count(mappings, request.port, &deploy::PublishedPort::port) == 0;
+            !m_deployment.isLab && !std::ranges::contains(mappings, request.port, &deploy::PublishedPort::port);
         if (isOnlyHostPort) {
             next.port = published->port;
             if (next.reach == AddressReach::Nothing || (server->kind == ServerKind::Other && !server->mayHaveSidecars))
@@ -316,7 +316,7 @@ ResolvedAddress AddressResolver::resolveOnMachine(const Request& request, const 
         }
         if (!next && server->machineNames.contains(request.host) && hasSocketAt(*server, request.port)) {
             const bool mayPublishAnyPort =
-                std::ranges::count(server->publishedPorts, 0, &deploy::PublishedPort::port) > 0;
+                std::ranges::contains(server->publishedPorts, 0, &deploy::PublishedPort::port);
             next = {.servers = {server}, .port = request.port};
             if (!mayPublishAnyPort)
                 next = withObstacle(*next, AddressObstacle::PortNotPublished);

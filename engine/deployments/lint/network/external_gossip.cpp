@@ -23,7 +23,7 @@ bool isPeerOnOtherMachine(
     const DeploymentView& view, const deploy::DeployedServer& server, const deploy::SourceValue& peer)
 {
     const auto [host, port] = parseHostAndPort(peer.value);
-    const bool isQualifiedName = isIpLiteral(host) || host.find('.') != std::string::npos;
+    const bool isQualifiedName = isIpLiteral(host) || host.contains('.');
     const deploy::SourceValue* advertised = server.flag("cluster.advertise-address");
     const bool isItself = advertised != nullptr && advertised->value == peer.value;
     // Docker's network addresses start with 172, so the peer may be a local container defined in other files.

@@ -53,7 +53,7 @@ std::vector<deploy::SourceValue> listServiceAddresses(const DeployedServer& serv
     if (!server.prometheus)
         return out;
     for (const deploy::ScrapeJob& job : server.prometheus->jobs) {
-        if (job.canonicalSettings.find("proxy_url") != std::string::npos)
+        if (job.canonicalSettings.contains("proxy_url"))
             continue;
         for (const deploy::LocatedTarget& target : deploy::locateStaticTargets(job))
             out.push_back({.value = target.target.scrapedAddress, .location = target.location});
@@ -131,7 +131,7 @@ private:
             if (globalMachineKey(other) != globalMachineKey(m_server))
                 return false;
             if (hasOwnNetwork(other))
-                return std::ranges::count(other.publishedPorts, port, &deploy::PublishedPort::hostPort) > 0;
+                return std::ranges::contains(other.publishedPorts, port, &deploy::PublishedPort::hostPort);
             return other.kind == deploy::ServerKind::Other ||
                 std::ranges::any_of(listSockets(other),
                     [&](const ServerSocket& socket) { return socket.port == port || !socket.isPortKnown; });
@@ -157,7 +157,7 @@ private:
         if (!m_server.extraHostNames.contains(host)) {
             const ResolvedAddress own = resolveForAnyKind(m_view.addresses(), m_server, address);
             const bool areNamesKnown = own.isKnown || m_isSecond || m_isReplicaSecond;
-            if (own.servers.empty() && own.frontend == nullptr && areNamesKnown && host.find('.') == std::string::npos)
+            if (own.servers.empty() && own.frontend == nullptr && areNamesKnown && !host.contains('.'))
                 return OneSidedAddress::Reason::NameUnknown;
             return std::nullopt;
         }

@@ -18,7 +18,7 @@ bool ResolvedAddress::mayReferTo(const deploy::DeployedServer& server) const
     const auto mayHavePort = [&](const ServerSocket& socket) { return socket.port == port || !socket.isPortKnown; };
     return !isKnown &&
         (port == 0 || std::ranges::any_of(listSockets(server), mayHavePort) ||
-            std::ranges::count(server.publishedPorts, port, &deploy::PublishedPort::hostPort) > 0);
+            std::ranges::contains(server.publishedPorts, port, &deploy::PublishedPort::hostPort));
 }
 
 bool ResolvedAddress::isOutsideSiteOf(const deploy::DeployedServer& server) const
@@ -34,7 +34,7 @@ FindingMessage describeObstacle(
     // In each text, %1 is the address, %2 the server that it is meant for, and %3 the sender.
     const auto describe = [&](const std::string& pattern) {
         const auto ifUsed = [&](const char* placeholder, const std::string& name) {
-            return pattern.find(placeholder) == std::string::npos ? FindingMessage() : asSubject(name);
+            return !pattern.contains(placeholder) ? FindingMessage() : asSubject(name);
         };
         return formatMessage(pattern, asSubject(address),
             ifUsed("%2", resolved.servers.empty() ? "" : resolved.servers.front()->name), ifUsed("%3", from.name));

@@ -17,7 +17,7 @@ bool namesOnlyOtherPorts(const deploy::DeployedServer& container, std::uint16_t 
         return !text.known || text.value == number || text.value.ends_with(":" + number);
     };
     return (!container.publishedPorts.empty() || container.environment.contains("PORT")) &&
-        std::ranges::count(container.publishedPorts, port, &deploy::PublishedPort::port) == 0 &&
+        !std::ranges::contains(container.publishedPorts, port, &deploy::PublishedPort::port) &&
         std::ranges::none_of(container.flags, mentionsPort, &deploy::ServerFlag::value) &&
         std::ranges::none_of(container.environment, [&](const auto& entry) { return mentionsPort(entry.second); });
 }

@@ -47,7 +47,7 @@ void reportObstacle(const deploy::DeployedServer& from, const deploy::SourceValu
 bool alsoSendsAlertsTo(const deploy::PrometheusSetup& setup, const std::string& address)
 {
     return std::ranges::any_of(setup.alertmanagers, [&](const deploy::AlertmanagerTargets& entry) {
-        return std::ranges::count(entry.targets.staticTargets, address, &deploy::SourceValue::value) > 0;
+        return std::ranges::contains(entry.targets.staticTargets, address, &deploy::SourceValue::value);
     });
 }
 

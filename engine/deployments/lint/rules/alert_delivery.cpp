@@ -37,7 +37,7 @@ void forEachAlertDestination(const DeploymentView& view, const std::function<voi
             if (entry.relabelsTargets)
                 continue;
             for (deploy::SourceValue target : entry.targets.staticTargets) {
-                if (target.known && target.value.find(':') == std::string::npos) // Prometheus adds the scheme's port
+                if (target.known && !target.value.contains(':')) // Prometheus adds the scheme's port
                     target.value += entry.scheme == "https" ? ":443" : ":80";
                 visit({server, entry, target, false,
                     view.resolveAddress(server, target, deploy::ServerKind::Alertmanager)});
@@ -87,7 +87,7 @@ std::optional<std::vector<const deploy::DeployedServer*>> alertmanagersTargetedB
         if (entry.relabelsTargets || (!entry.targets.discoveryKeys.empty() && !usesOnlyDns))
             return std::nullopt;
         auto targets = entry.targets.staticTargets;
-        targets.insert(targets.end(), entry.targets.dnsTargets.begin(), entry.targets.dnsTargets.end());
+        targets.append_range(entry.targets.dnsTargets);
         for (const deploy::SourceValue& target : targets) {
             const ResolvedAddress resolved = view.resolveAddress(server, target, deploy::ServerKind::Alertmanager);
             const auto isOther = [](const deploy::DeployedServer* candidate) {
@@ -95,7 +95,7 @@ std::optional<std::vector<const deploy::DeployedServer*>> alertmanagersTargetedB
             };
             if (!resolved.isKnown || resolved.servers.empty() || std::ranges::any_of(resolved.servers, isOther))
                 return std::nullopt; // if this target is wrong, another rule reports it
-            out.insert(out.end(), resolved.servers.begin(), resolved.servers.end());
+            out.append_range(resolved.servers);
         }
     }
     return out;
@@ -148,7 +148,7 @@ void checkAlertmanagerNotTargeted(const DeploymentView& view, RuleReporter& repo
         if (!targeted || targeted->empty())
             continue;
         for (const deploy::DeployedServer* member : view.groupOf(*targeted->front()).servers) {
-            if (std::ranges::find(*targeted, member) != targeted->end())
+            if (std::ranges::contains(*targeted, member))
                 continue;
             const deploy::AlertmanagerTargets& entry = server.prometheus->alertmanagers.front();
             const deploy::SourceValue* last =
@@ -185,7 +185,7 @@ void checkGossipPortAsTarget(const DeploymentView& view, RuleReporter& report)
             const auto correctTarget = host + ":" + std::to_string(web);
             const auto& staticTargets = destination.entry.targets.staticTargets;
             // If the corrected target is already listed, this target probably means another Alertmanager.
-            if (std::ranges::find(staticTargets, correctTarget, &deploy::SourceValue::value) == staticTargets.end())
+            if (!std::ranges::contains(staticTargets, correctTarget, &deploy::SourceValue::value))
                 finding.repair =
                     view.files().replace(destination.target.location, destination.target.value, correctTarget);
         }
@@ -206,8 +206,8 @@ void checkPathPrefixMissing(const DeploymentView& view, RuleReporter& report)
         const std::string prefix = normalizePathPrefix(destination.entry.pathPrefix);
         for (const deploy::DeployedServer* member : destination.resolved.servers) {
             const std::string path = webPathOf(*member);
-            const bool isKnown = member->kind == deploy::ServerKind::Alertmanager && member->areFlagsKnown &&
-                path.find('$') == std::string::npos;
+            const bool isKnown =
+                member->kind == deploy::ServerKind::Alertmanager && member->areFlagsKnown && !path.contains('$');
             if (!isKnown || path == prefix ||
                 (destination.resolved.frontend != nullptr && !destination.isDnsDiscovered))
                 continue;

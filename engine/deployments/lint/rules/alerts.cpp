@@ -171,7 +171,7 @@ void collectTwoSampleRanges(const promql::Expr& expression, std::vector<const pr
     constexpr auto functions =
         std::to_array<std::string_view>({"rate", "irate", "increase", "delta", "idelta", "deriv", "predict_linear"});
     if (const auto* call = expression.as<promql::Call>();
-        call != nullptr && std::ranges::count(functions, std::string_view(call->function->name)) > 0)
+        call != nullptr && std::ranges::contains(functions, std::string_view(call->function->name)))
         if (const auto* range = call->arguments.front()->as<promql::MatrixSelector>())
             out.push_back(range);
     for (const promql::ExprPtr* child : promql::childrenOf(expression))
@@ -193,7 +193,7 @@ void checkRangeTooShort(const DeploymentView& view, RuleReporter& report)
                 const auto& selector = *range->selector->as<promql::VectorSelector>();
                 const Duration interval = std::max(shortest, scrapeIntervalOf(view, setup, selector));
                 const Duration length = std::chrono::milliseconds{range->range};
-                if (length <= interval && selector.name.find(':') == std::string::npos) // not a recorded series
+                if (length <= interval && !selector.name.contains(':')) // not a recorded series
                     report.add({server}, alert.expression.location,
                         formatText(I18n::tr("%1 needs two samples within %2, but the scrape interval is %3."),
                             {alert.name.value, formatDuration(length), formatDuration(interval)}));

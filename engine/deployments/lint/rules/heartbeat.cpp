@@ -48,7 +48,7 @@ std::optional<std::map<std::string, std::string>> labelsSentToAlertmanager(
     if (!out || !server.prometheus->isAlertRelabellingKnown)
         return std::nullopt;
     for (const auto& [name, value] : alert.labels) {
-        if (value.find("{{") != std::string::npos)
+        if (value.contains("{{"))
             return std::nullopt;
         (*out)[name] = value;
     }

@@ -70,7 +70,7 @@ void checkAdvertiseAddressIsHostName(const DeploymentView& view, RuleReporter& r
     for (const deploy::DeployedServer& server : view.deployment().servers) {
         const deploy::SourceValue* advertised = server.flag("cluster.advertise-address");
         if (server.kind != deploy::ServerKind::Alertmanager || advertised == nullptr || !advertised->known ||
-            advertised->value.find('$') != std::string::npos)
+            advertised->value.contains('$'))
             continue;
         const auto [host, port] = parseHostAndPort(advertised->value);
         if (host.empty() || isIpLiteral(host))
@@ -102,7 +102,7 @@ bool hasPeerBeyondLoopback(const DeploymentView& view, const ReplicaGroup& group
     return !std::ranges::all_of(group.servers, sharesLoopback) ||
         std::ranges::any_of(peers, [&](const deploy::SourceValue* peer) {
             const auto host = parseHostAndPort(peer->value).host;
-            const bool isOwnAddress = std::ranges::find(member.names, host) != member.names.end();
+            const bool isOwnAddress = std::ranges::contains(member.names, host);
             return peer->known && isIpLiteral(host) && !isLoopback(host) && !isOwnAddress;
         });
 }

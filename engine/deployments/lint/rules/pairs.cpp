@@ -40,7 +40,7 @@ struct PrometheusWorkload {
 std::string maskServerNames(std::string text, const deploy::DeployedServer& a, const deploy::DeployedServer& b)
 {
     auto names = a.names;
-    names.insert(names.end(), b.names.begin(), b.names.end());
+    names.append_range(b.names);
     names.insert(names.end(), {a.name, a.machine, b.name, b.machine});
     std::ranges::sort(names, [](const std::string& a, const std::string& b) { return a.size() > b.size(); });
     for (const std::string& name : names) {
@@ -97,7 +97,7 @@ PrometheusWorkload workloadOf(
             (!reach.isKnown && std::ranges::any_of(group.servers, mayBeTarget)) ||
             std::ranges::any_of(reach.servers,
                 [&](const deploy::DeployedServer* candidate) {
-                    return std::ranges::find(group.servers, candidate) != group.servers.end();
+                    return std::ranges::contains(group.servers, candidate);
                 }) ||
             std::ranges::any_of(view.resolveAddress(server, target, deploy::ServerKind::Other).servers,
                 [](const deploy::DeployedServer* candidate) {
@@ -398,7 +398,7 @@ bool mayDeriveFromUp(const deploy::PrometheusSetup& setup, const std::string& se
 {
     if (series.empty() || series == "up")
         return true;
-    if (series.find(':') == std::string::npos)
+    if (!series.contains(':'))
         return false;
     const std::string prefix = series + " = ";
     const auto recorded = std::ranges::find_if(
@@ -501,7 +501,7 @@ bool mayBeAlertedElsewhere(const DeploymentView& view)
     return std::ranges::any_of(view.deployment().servers, [](const deploy::DeployedServer& candidate) {
         const bool isHidden = candidate.kind == deploy::ServerKind::Prometheus && !candidate.prometheus;
         return isHidden || (candidate.prometheus && !candidate.prometheus->remoteWriteLocations.empty()) ||
-            candidate.image.find("thanos") != std::string::npos;
+            candidate.image.contains("thanos");
     });
 }
 

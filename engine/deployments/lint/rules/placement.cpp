@@ -109,7 +109,7 @@ std::vector<const deploy::WorkloadResource*> kubernetesResourcesOf(
         const deploy::WorkloadResource* resource = view.resourceOf(*server);
         if (resource == nullptr || !resource->isKubernetes)
             return {};
-        if (std::ranges::find(out, resource) == out.end())
+        if (!std::ranges::contains(out, resource))
             out.push_back(resource);
     }
     return out;

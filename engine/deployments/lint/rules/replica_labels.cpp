@@ -30,7 +30,7 @@ SentAlert simulateSentAlert(const deploy::DeployedServer& server, const deploy::
         return {};
     std::vector<model::Labels::Pair> pairs{
         {"alertname", "Any"}, {"severity", "page"}, {"job", "any"}, {"instance", "any"}};
-    pairs.insert(pairs.end(), external->begin(), external->end());
+    pairs.append_range(*external);
     SentAlert out{.isKnown = true, .labels = model::Labels::from(std::move(pairs))};
     if (!prometheus::relabel(out.labels, setup.alertRelabelling) ||
         !prometheus::relabel(out.labels, entry.alertRelabelling))
@@ -114,11 +114,11 @@ bool federatesFrom(const DeploymentView& view, const deploy::DeployedServer& ser
     if (!server.prometheus)
         return false;
     for (const deploy::ScrapeJob& job : server.prometheus->jobs)
-        if (job.canonicalSettings.find("/federate\"") != std::string::npos)
+        if (job.canonicalSettings.contains("/federate\""))
             for (const deploy::SourceValue& target : job.targets.staticTargets)
                 for (const deploy::DeployedServer* source :
                     view.resolveAddress(server, target, deploy::ServerKind::Prometheus).servers)
-                    if (source != &server && std::ranges::find(group.servers, source) != group.servers.end())
+                    if (source != &server && std::ranges::contains(group.servers, source))
                         sources.insert(source);
     return sources.size() > 1;
 }
@@ -137,7 +137,7 @@ bool areSamplesStoredTogether(const DeploymentView& view, const ReplicaGroup& gr
         return true;
     return std::ranges::any_of(view.deployment().servers, [&](const deploy::DeployedServer& server) {
         return server.site == group.servers.front()->site &&
-            (federatesFrom(view, server, group) || server.image.find("thanos") != std::string::npos);
+            (federatesFrom(view, server, group) || server.image.contains("thanos"));
     });
 }
 
@@ -174,7 +174,7 @@ bool lacksLabelOnPurpose(const deploy::PrometheusSetup& setup)
     const auto dropsLabel = [](const auto& rule) { return rule.action == prometheus::RelabelAction::LabelDrop; };
     const auto isAddedJob = [](const deploy::ScrapeJob& job) { return job.name.value == deploy::selfMonitoringName; };
     return std::ranges::none_of(setup.alertRelabelling, dropsLabel) &&
-        (std::ranges::count(setup.alerts, deploy::selfMonitoringName, &deploy::AlertRule::group) > 0 ||
+        (std::ranges::contains(setup.alerts, deploy::selfMonitoringName, &deploy::AlertRule::group) ||
             std::ranges::any_of(setup.jobs, isAddedJob));
 }
 

@@ -217,7 +217,7 @@ void checkAlwaysInhibited(const DeploymentView& view, RuleReporter& report)
             const auto& rule = subject.config.inhibitRules[i];
             const auto sourceMatchers = rule.allSourceMatchers(), targetMatchers = rule.allTargetMatchers();
             // Without a source, the rule is a way to mute the alerts that it names, as in kube-prometheus-stack.
-            if (sourceMatchers.empty() && std::ranges::count(targetMatchers, "alertname", &model::Matcher::name) > 0)
+            if (sourceMatchers.empty() && std::ranges::contains(targetMatchers, "alertname", &model::Matcher::name))
                 continue;
             for (const PredictedAlert& source : subject.alerts) {
                 if (!source.isHeartbeat || source.matches(sourceMatchers) != deploy::Tristate::Yes)

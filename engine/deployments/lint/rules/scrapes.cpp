@@ -39,7 +39,7 @@ void checkScrapePathWrong(const DeploymentView& view, RuleReporter& report)
                 const deploy::DeployedServer& scraped = *reach.servers.front();
                 const std::string path = webPathOf(scraped) + "/metrics";
                 const bool isKnown = scraped.kind != deploy::ServerKind::Other && scraped.areFlagsKnown &&
-                    reach.port == webPortOf(scraped) && path.find('$') == std::string::npos;
+                    reach.port == webPortOf(scraped) && !path.contains('$');
                 // The job may scrape another endpoint on purpose, such as /federate.
                 if (!isKnown || path == job.metricsPath || !job.metricsPath.ends_with("/metrics") ||
                     sendsAlertsToWrongPath(view, server, scraped))

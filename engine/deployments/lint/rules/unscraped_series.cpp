@@ -46,7 +46,7 @@ std::optional<std::vector<NameFilteredJob>> listFilteredJobs(const deploy::Deplo
         entry.job.name = deploy::scalarOf(yaml::memberOf(&node, "job_name"), {});
         entry.filters = deploy::readRelabelling(yaml::memberOf(&node, "metric_relabel_configs"))
                             .value_or(prometheus::RelabelConfigs());
-        if (std::ranges::count(entry.filters, model::metricNameLabel, &prometheus::RelabelConfig::targetLabel) > 0)
+        if (std::ranges::contains(entry.filters, model::metricNameLabel, &prometheus::RelabelConfig::targetLabel))
             entry.filters.clear();
         std::erase_if(entry.filters, [](const auto& rule) {
             return rule.sourceLabels != std::vector<std::string>{"__name__"} || !rule.targetLabel.empty();
@@ -59,7 +59,7 @@ bool mayStoreSeries(const deploy::PrometheusSetup& setup, const std::vector<Name
     const promql::VectorSelector& selector)
 {
     const std::string& name = selector.name;
-    if (name.empty() || name.starts_with("ALERTS") || name.find(':') != std::string::npos ||
+    if (name.empty() || name.starts_with("ALERTS") || name.contains(':') ||
         std::ranges::any_of(setup.recordingRules, [&](const std::string& rule) { return rule.starts_with(name); }))
         return true;
     return std::ranges::any_of(jobs, [&](const NameFilteredJob& entry) {
@@ -74,7 +74,7 @@ std::string explainMissingSeries(const DeploymentView& view, const deploy::Deplo
     const std::optional<std::vector<NameFilteredJob>>& jobs, const deploy::AlertRule& alert)
 {
     const std::string& text = alert.expression.value;
-    const bool needsSeries = text.find("absent") == std::string::npos && text.find("vector") == std::string::npos;
+    const bool needsSeries = !text.contains("absent") && !text.contains("vector");
     const promql::Expr* expression = needsSeries && alert.expression.known ? view.expressionOf(alert) : nullptr;
     if (expression == nullptr)
         return {};

@@ -252,7 +252,7 @@ void ClusterCopyBuilder::connectServers()
             if (server.prometheus)
                 for (const auto& managers : server.prometheus->alertmanagers)
                     for (const auto& address : managers.targets.staticTargets)
-                        if (address.value.find(convert::unreachableHostSuffix) == std::string::npos)
+                        if (!address.value.contains(convert::unreachableHostSuffix))
                             m_reachableAlertmanagerUrls.insert("http://" + address.value +
                                 (managers.pathPrefix.starts_with('/') ? "" : "/") + managers.pathPrefix);
     // Assign the URLs that match a specific Alertmanager first.
@@ -319,11 +319,11 @@ Result<convert::ClusterFiles> ClusterCopyBuilder::buildLabFiles(const std::strin
     copySilences(m_alertmanagers, m_observation.startedAt, *cluster);
     const auto constant = constantAlertNames(m_deployment);
     convert::silenceSpuriousAlerts(*cluster, [&](const std::string& alert, const std::string& labels) {
-        const auto hasLabel = [&](const std::string& label) { return labels.find(label) != std::string::npos; };
+        const auto hasLabel = [&](const std::string& label) { return labels.contains(label); };
         return !constant.contains(alert) && !m_activeAlertLabels.contains(labels) &&
             std::ranges::none_of(m_downInstanceLabels, hasLabel);
     });
-    cluster->notes.insert(cluster->notes.end(), notes.begin(), notes.end());
+    cluster->notes.append_range(notes);
     return convert::toLabFolder(*cluster, title);
 }
 

@@ -149,7 +149,7 @@ std::string makeMockTemplates(const std::string& configuration)
     }
     std::string out;
     for (const std::string& name : names)
-        if (!name.starts_with("__") && name.find(".default.") == std::string::npos)
+        if (!name.starts_with("__") && !name.contains(".default."))
             out += "{{ define \"" + name + "\" }}{{ .Status }}: {{ .CommonLabels.alertname }}{{ end }}\n";
     return out;
 }

@@ -17,7 +17,7 @@ constexpr std::size_t copiedSilencesMax = 500;
 
 bool seesPeer(const CopiedAlertmanager& a, const CopiedAlertmanager& b)
 {
-    return std::ranges::find(a.facts.peers, b.facts.peerName, &PeerFact::name) != a.facts.peers.end();
+    return std::ranges::contains(a.facts.peers, b.facts.peerName, &PeerFact::name);
 }
 
 bool receivesGossipFrom(const CopiedAlertmanager& a, const CopiedAlertmanager& b)

@@ -218,7 +218,7 @@ std::string configWithStaticTargets(
             formatText(I18n::tr("Prometheus does not show the jobs of scrape_config_files. Here they have "
                                 "their targets, and default settings: %1."),
                 {convert::joinAbbreviated(jobs.jobsFromOtherFiles)}));
-    notes.insert(notes.end(), jobs.truncationNotes.begin(), jobs.truncationNotes.end());
+    notes.append_range(jobs.truncationNotes);
     return configuration;
 }
 

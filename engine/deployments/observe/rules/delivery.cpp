@@ -175,7 +175,7 @@ void checkSendsToAllAlertmanagers(const LiveCluster& cluster, RuleReporter& repo
         if (!member.facts.prometheus->areAlertmanagersKnown || isStillDiscovering || activeUrls.size() >= members)
             continue;
         const auto isMissing = [&](const LiveServer& candidate) {
-            return std::ranges::find(activeUrls, candidate.observed->address.text()) == activeUrls.end();
+            return !std::ranges::contains(activeUrls, candidate.observed->address.text());
         };
         // An Alertmanager that seems to be missing may receive alerts under another name or port.
         const auto missing = std::ranges::count_if(cluster.alertmanagers, isMissing);

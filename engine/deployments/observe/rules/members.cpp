@@ -29,7 +29,7 @@ bool listsAsPeer(const LiveServer& a, const LiveServer& b)
 {
     const auto& peers = a.facts.alertmanager->peers;
     const auto& name = b.facts.alertmanager->peerName;
-    return name != a.facts.alertmanager->peerName && std::ranges::find(peers, name, &PeerFact::name) != peers.end();
+    return name != a.facts.alertmanager->peerName && std::ranges::contains(peers, name, &PeerFact::name);
 }
 
 bool hasFailedPeers(const LiveServer& member)

@@ -35,7 +35,7 @@ std::optional<Labels> predictAlertLabels(const deploy::DeployedServer& server, c
 {
     auto labels = lint::externalLabelsOf(server).value_or(std::map<std::string, std::string>());
     for (const auto& [name, value] : alert.labels)
-        labels[name] = value.find("{{") == std::string::npos ? value : unknownLabelValue;
+        labels[name] = !value.contains("{{") ? value : unknownLabelValue;
     labels.try_emplace("instance", unknownLabelValue);
     labels.try_emplace("job", unknownLabelValue);
     labels["alertname"] = alert.name.value;
@@ -160,7 +160,7 @@ std::optional<Matchers> parseInhibitMatchers(const yaml::Node& rule, const std::
         const auto parsed = alertmanager::parseMatchers(item.scalar, alertmanager::MatcherMode::Fallback);
         if (!parsed)
             return std::nullopt;
-        out.insert(out.end(), parsed->begin(), parsed->end());
+        out.append_range(*parsed);
     }
     return out;
 }

@@ -19,9 +19,9 @@ constexpr std::uint16_t alertmanagerPort = 9093;
 NodeKind inferNodeKind(const ObservedServer& server, const WatchedServer& facts)
 {
     const bool isKnown = facts.kind != deploy::ServerKind::Other;
-    const bool isAlertmanager = isKnown ? facts.kind == deploy::ServerKind::Alertmanager
-                                        : server.address.url.port == alertmanagerPort ||
-            server.address.host().find("alertmanager") != std::string::npos;
+    const bool isAlertmanager = isKnown
+        ? facts.kind == deploy::ServerKind::Alertmanager
+        : server.address.url.port == alertmanagerPort || server.address.host().contains("alertmanager");
     return isAlertmanager ? NodeKind::Alertmanager : NodeKind::Prometheus;
 }
 
@@ -165,7 +165,7 @@ lab::NodeView WatchSnapshotBuilder::makeNodeView(
 
 void WatchSnapshotBuilder::addGuestNode(const std::string& name, lab::NodeKind kind, const std::string& stateText)
 {
-    if (std::ranges::find(m_snapshot.nodes, name, &lab::NodeView::name) != m_snapshot.nodes.end())
+    if (std::ranges::contains(m_snapshot.nodes, name, &lab::NodeView::name))
         return;
     auto& guest = m_snapshot.nodes.emplace_back();
     guest.name = name;

@@ -148,7 +148,7 @@ std::map<std::string, AlertSummary> summarizeAlerts(const ClusterWatcher& watche
             auto& summary = out[alertDisplayName(alert)];
             summary.since = summary.since == Time() ? alert.activeSince : std::min(summary.since, alert.activeSince);
             const std::pair state{name, alertStateName(facts, alert)};
-            if (std::ranges::find(summary.states, state) == summary.states.end())
+            if (!std::ranges::contains(summary.states, state))
                 summary.states.push_back(state);
             for (const auto& id : alert.silencedBy)
                 summary.silences.insert(describeSilence(facts, id));
@@ -209,7 +209,7 @@ void appendLinkLines(const ClusterWatcher& watcher, std::vector<std::string>& ou
     if (lines.empty())
         return;
     out.insert(out.end(), {"", "Connections that are in use"});
-    out.insert(out.end(), lines.begin(), lines.end());
+    out.append_range(lines);
 }
 
 /// Writes the JSON field `name`, with null for NodeView::unknown.
@@ -281,7 +281,7 @@ bool shouldPrintEvent(const Event& event)
     static constexpr std::array<std::string_view, 8> hiddenKinds{kind::log, kind::notificationReceived, kind::alertPost,
         kind::notificationSend, kind::notificationRequest, kind::groupFlush, kind::nflogMerged, kind::alertPending};
     const bool isSent = event.kind == kind::decision && field::wasSent(event);
-    return !isSent && std::ranges::find(hiddenKinds, event.kind) == hiddenKinds.end();
+    return !isSent && !std::ranges::contains(hiddenKinds, event.kind);
 }
 
 } // namespace

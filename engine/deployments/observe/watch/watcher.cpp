@@ -105,7 +105,7 @@ std::vector<Event> ClusterWatcher::takeLogEvents()
         if (server == m_lastPoll.servers.end())
             return false;
         if (event.kind != kind::nodeStarted)
-            return server->second.isUp && std::ranges::find(kindsReportedByApi, event.kind) != kindsReportedByApi.end();
+            return server->second.isUp && std::ranges::contains(kindsReportedByApi, event.kind);
         const bool isNewStart = event.at > server->second.startedAt;
         if (isNewStart)
             m_loggedStartTimes[event.node] = event.at;

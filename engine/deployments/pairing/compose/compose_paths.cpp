@@ -85,7 +85,7 @@ std::string ServicePaths::findSource(const std::string& path) const
 std::vector<std::string> ServicePaths::listAll() const
 {
     auto out = environmentFiles;
-    out.insert(out.end(), buildPaths.begin(), buildPaths.end());
+    out.append_range(buildPaths);
     for (const Mount& mount : mounts)
         if (!mount.source.empty())
             out.push_back(mount.source);

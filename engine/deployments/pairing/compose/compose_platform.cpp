@@ -69,7 +69,7 @@ Status ComposePlatform::checkKeys(const Service& service, const Definitions& def
             const SourceLocation location = deploy::locationOf(member.key, file);
             const bool isCopied = member.key.scalar != "ports" || draft().addsMachine();
             for (const std::string tag : {"!reset", "!override"})
-                if (isCopied && files.lineAt(location).find(": " + tag) != std::string_view::npos)
+                if (isCopied && files.lineAt(location).contains(": " + tag))
                     return refuseToCopy(service.name, member.key.scalar + ": " + tag, location);
         }
     }
@@ -166,7 +166,7 @@ void ComposePlatform::hideFromProxies(const Service& service, yaml::Node& defini
 {
     const auto isTraefik = [](const Service& other) {
         const auto isLabel = [](const auto& label) { return label.first.starts_with("traefik."); };
-        return other.image.value.find("traefik") != std::string::npos || std::ranges::any_of(other.labels, isLabel);
+        return other.image.value.contains("traefik") || std::ranges::any_of(other.labels, isLabel);
     };
     if (std::ranges::any_of(m_services, isTraefik)) // by default, it gives each container a route
         setEntry(definition, "labels", "traefik.enable", "false");
@@ -197,7 +197,7 @@ Status ComposePlatform::addSibling(ServerKind kind)
         return refuse(I18n::tr(
             "Prometheus and Alertmanager are not deployed together, so HA Lab cannot tell how they reach each other."));
     const std::string name = nameSibling(service->name,
-        [&](const std::string& other) { return std::ranges::count(m_services, other, &Service::name) > 0; });
+        [&](const std::string& other) { return std::ranges::contains(m_services, other, &Service::name); });
     auto definitions = readDefinitions(*service);
     yaml::Node merged;
     for (const auto& entry : definitions)
@@ -258,7 +258,7 @@ Status ComposePlatform::mountFile(
 {
     const std::string relative(deploy::relativeToFolder(folderOf(member->location.file), file));
     if (relative.empty() || losesDataInRestart(member) ||
-        std::ranges::count(member->gaps, deploy::ServerAspect::Configuration, &deploy::Gap::aspect) > 0)
+        std::ranges::contains(member->gaps, deploy::ServerAspect::Configuration, &deploy::Gap::aspect))
         return refuseToChange(file);
     return draft().append(placeOf(*member.server) / "volumes",
         "- " + yaml::quoteScalar("./" + relative + ":" + path + ":ro,z") + "\n", reason);
@@ -276,7 +276,7 @@ Result<SecretMount> ComposePlatform::mountSecret(const std::string& name, const 
         const YamlPlace volumes = placeOf(*member.server) / "volumes";
         // The replicas may share the list through an anchor.
         if (const yaml::Node list = draft().read(volumes);
-            std::ranges::count(list.items, mount, &yaml::Node::scalar) == 0)
+            !std::ranges::contains(list.items, mount, &yaml::Node::scalar))
             HALAB_TRY(draft().append(volumes, "- " + yaml::quoteScalar(mount) + "\n", reason));
     }
     return SecretMount{.file = pathFrom(draft().options().folder, file), .path = path};

@@ -81,7 +81,7 @@ bool asksFirstServer(const yaml::Node& healthCheck, const deploy::DeployedServer
 {
     const std::string text = yaml::canonicalYaml(healthCheck);
     const auto isNamed = [&](const std::string& host) {
-        return text.find(host + ":") != std::string::npos || text.find("//" + host + "/") != std::string::npos;
+        return text.contains(host + ":") || text.contains("//" + host + "/");
     };
     return !lint::hasOwnNetwork(first) || std::ranges::any_of(first.names, isNamed);
 }

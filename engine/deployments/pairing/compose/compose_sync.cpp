@@ -62,7 +62,7 @@ std::vector<PathUse> ComposePlatform::listPathUses() const
         if (member == nullptr)
             continue;
         const std::string data = findDataSource(paths, *member);
-        const bool isMounted = std::ranges::count(paths.mounts, data, &ServicePaths::Mount::source) > 0;
+        const bool isMounted = std::ranges::contains(paths.mounts, data, &ServicePaths::Mount::source);
         if (!data.empty())
             out.push_back({data, member->isNew && isMounted ? Role::NewData : Role::Data, name});
         for (const std::string& path : paths.listAll())

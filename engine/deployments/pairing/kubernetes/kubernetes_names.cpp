@@ -25,7 +25,7 @@ bool isKustomized(const PairDraft& draft, const PairMember& member)
 bool namesPod(const deploy::ServiceFrontend& service, const PairMember& member)
 {
     return service.routing == ServiceRouting::AddressPerServer &&
-        std::ranges::count(service.servers, member->name) > 0 &&
+        std::ranges::contains(service.servers, member->name) &&
         (member->kind == ServerKind::Prometheus || service.publishesNotReadyAddresses == deploy::Tristate::Yes);
 }
 
@@ -76,7 +76,7 @@ Status addServiceFor(PairDraft& draft, const PairMember& member)
     const std::string governing = draft.read(*object / "spec" / "serviceName").scalar;
     // If the files lack the Service by which the pods get their alerts, the cluster may have it with a cluster IP.
     const bool areServicesKnown = std::ranges::any_of(draft.original().deployment.frontends, [&](const auto& service) {
-        return service.areServersKnown && std::ranges::count(service.servers, draft.first(member->kind)->name) > 0;
+        return service.areServersKnown && std::ranges::contains(service.servers, draft.first(member->kind)->name);
     });
     if (!governing.empty() && areServicesKnown &&
         lint::findGoverningService(draft.input().deployment, *member.server) == nullptr &&

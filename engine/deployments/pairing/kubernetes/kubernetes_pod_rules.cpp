@@ -231,7 +231,7 @@ private:
     {
         auto out = itemsOf(&container, "command");
         const auto& arguments = itemsOf(&container, "args");
-        out.insert(out.end(), arguments.begin(), arguments.end());
+        out.append_range(arguments);
         return out;
     }
 

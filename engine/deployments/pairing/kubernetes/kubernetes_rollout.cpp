@@ -345,7 +345,7 @@ action::Words enterPod(const PairDraft& draft, const PairMember& member)
     action::Words out{"kubectl"};
     if (!exec.nameSpace.empty())
         out.insert(out.end(), {"-n", exec.nameSpace});
-    out.insert(out.end(), exec.arguments.begin(), exec.arguments.end());
+    out.append_range(exec.arguments);
     return out;
 }
 

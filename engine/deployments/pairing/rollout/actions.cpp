@@ -170,7 +170,7 @@ Words formatAction(const action::RunAmtool& action)
 {
     Words words = action.prefix;
     words.insert(words.end(), {"amtool", "--alertmanager.url=" + action.url});
-    words.insert(words.end(), action.arguments.begin(), action.arguments.end());
+    words.append_range(action.arguments);
     return {formatWords(words)};
 }
 

@@ -21,7 +21,7 @@ RolloutStep makeDataFolderStep()
 std::vector<RolloutStep> listLateAddressSteps(const PairDraft& draft)
 {
     const auto& machines = draft.options().machines;
-    const action::AllowLateAddress action{.isIpv6 = machines.front().find(':') != std::string::npos};
+    const action::AllowLateAddress action{.isIpv6 = machines.front().contains(':')};
     const std::string text = I18n::tr("Let the servers start at boot before the machine has its address.");
     return {{.text = text, .actions = {action}}, {.text = text, .actions = {action}, .machine = machines.back()}};
 }

@@ -81,7 +81,7 @@ Status addScript(PairPlatform& platform, const std::vector<PathUse>& uses)
     for (const PairMember& member : draft.members(ServerKind::Prometheus))
         if (const auto& setup = member->prometheus; setup && member.isNew)
             for (const deploy::ScrapeJob& job : setup->jobs)
-                if (std::ranges::count(job.targets.discoveryKeys, "file_sd_configs", &deploy::SourceValue::value) > 0)
+                if (std::ranges::contains(job.targets.discoveryKeys, "file_sd_configs", &deploy::SourceValue::value))
                     draft.note(I18n::tr("The job %1 reads its targets from files. If a program writes those, let it "
                                         "write them on both machines."),
                         {job.name.value});

@@ -15,7 +15,7 @@ std::string escapeMarkdownLine(const std::string& text)
 {
     std::string out;
     for (const char c : escapeLineForDisplay(text))
-        out += std::string_view("\\`<[*").find(c) == std::string_view::npos ? std::string{c} : std::string{'\\', c};
+        out += !std::string_view("\\`<[*").contains(c) ? std::string{c} : std::string{'\\', c};
     return out;
 }
 

@@ -21,7 +21,7 @@ std::string installedUnitPath(const ServerUnit& unit) { return "/etc/systemd/sys
 bool bindsMachineAddress(const PairMember& member)
 {
     return !member.machineAddress.empty() &&
-        std::ranges::count(lint::listSockets(*member.server), member.machineAddress, &lint::ServerSocket::host) > 0;
+        std::ranges::contains(lint::listSockets(*member.server), member.machineAddress, &lint::ServerSocket::host);
 }
 
 } // namespace

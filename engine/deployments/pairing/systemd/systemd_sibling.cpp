@@ -76,7 +76,7 @@ CopiedValue adaptEntry(const UnitEntry& entry, const UnitCopy& copy)
     if (std::ranges::contains(std::array{"BindsTo", "PartOf", "Requires", "Requisite"}, key))
         return copyRequirement(entry, copy);
     if (key == "StandardOutput" || key == "StandardError") // two servers would write one file
-        return value.find(':') == std::string::npos ? std::optional(value) : std::nullopt;
+        return !value.contains(':') ? std::optional(value) : std::nullopt;
     if (key == "Type")
         return value == "forking" || value == "dbus" ? refuseEntry(entry, copy) : value;
     if (key == "ReadWritePaths" || key == "ReadWriteDirectories")
@@ -87,7 +87,7 @@ CopiedValue adaptEntry(const UnitEntry& entry, const UnitCopy& copy)
     // systemd removes or takes over these folders for each unit. Its credentials are not among the files.
     const bool needsOwnMachine =
         key == "RuntimeDirectory" || (key == "DynamicUser" && value != "no" && value != "false");
-    const bool needsSameMachine = key.find("Credential") != std::string::npos;
+    const bool needsSameMachine = key.contains("Credential");
     return (copy.isOnSecondMachine ? needsSameMachine : needsOwnMachine) ? refuseEntry(entry, copy) : value;
 }
 

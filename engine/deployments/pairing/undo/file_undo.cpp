@@ -163,7 +163,7 @@ FileUndo recordFileUndo(const std::string& file, const std::string& before, cons
             .offset = std::size_t(updated.data() - after.data()),
             .splices = makeWordSplices(old, updated)});
         const auto isSecret = [redacted = secrets.replaceIn(old)](
-                                  const TextSplice& splice) { return redacted.find(splice.text) == std::string::npos; };
+                                  const TextSplice& splice) { return !redacted.contains(splice.text); };
         if (std::ranges::any_of(hunk.splices, isSecret))
             return {};
     }

@@ -52,9 +52,9 @@ std::vector<deploy::SourceValue> listUsedAddresses(const deploy::DeployedServer&
     if (!server.prometheus)
         return out;
     for (const deploy::ScrapeJob& job : server.prometheus->jobs)
-        out.insert(out.end(), job.targets.staticTargets.begin(), job.targets.staticTargets.end());
+        out.append_range(job.targets.staticTargets);
     for (const deploy::AlertmanagerTargets& entry : server.prometheus->alertmanagers)
-        out.insert(out.end(), entry.targets.staticTargets.begin(), entry.targets.staticTargets.end());
+        out.append_range(entry.targets.staticTargets);
     return out;
 }
 
@@ -85,7 +85,7 @@ Status checkServiceNames(PairDraft& draft, const deploy::Deployment& restored)
         const std::string name = member->baseName();
         const auto mention = Regex::compile(R"(^(?:[^#]*(?:[\s"'\[,=@]|//))?\Q)" + name + R"(\E(?:$|[\s"'\],:/]))");
         for (const auto& [file, text] : draft.original().files) {
-            if (!mention || text.find(name) == std::string::npos || deploy::isPairFile(draft.original().files, file))
+            if (!mention || !text.contains(name) || deploy::isPairFile(draft.original().files, file))
                 continue;
             const auto lines = edit::splitKeepingBreaks(text);
             const auto line = std::ranges::find_if(lines, [&](std::string_view one) { return mention->matches(one); });
@@ -109,7 +109,7 @@ Status checkForNewErrors(const PairDraft& draft, std::set<std::string> known)
             formatText(I18n::tr("The undo would leave an error. Change this first, and try again: %1"), {message})));
     };
     for (const Error& error : draft.original().errors)
-        if (std::ranges::count(draft.input().errors, error.file, &Error::file) == 0)
+        if (!std::ranges::contains(draft.input().errors, error.file, &Error::file))
             return refuseAt({error.file, error.line}, error.message);
     known.merge(listFailedRules(draft.input()));
     for (const lint::CheckFinding& finding : lint::checkDeployment(draft.original()))

@@ -83,7 +83,7 @@ private:
 
     static bool isInsideFolder(const std::string& path)
     {
-        return path.find('\0') == std::string::npos && std::ranges::none_of(splitAt(path, '/'), [](const auto& part) {
+        return !path.contains('\0') && std::ranges::none_of(splitAt(path, '/'), [](const auto& part) {
             return part.empty() || part == "." || part == ".." || part == ".git";
         });
     }
@@ -101,7 +101,7 @@ private:
         }
         if (key == "servers") {
             for (const auto kind : {deploy::ServerKind::Prometheus, deploy::ServerKind::Alertmanager})
-                if (std::ranges::count(values, exports::programName(kind)) > 0)
+                if (std::ranges::contains(values, exports::programName(kind)))
                     patch.kinds.insert(kind);
             return patch.kinds.size() == values.size();
         }

@@ -120,7 +120,7 @@ Status addWayBack(const deploy::DeploymentInput& input, deploy::DeploymentInput&
     auto steps = platform ? describeUndoSteps(**platform) : std::vector<RolloutStep>();
     if (steps.empty())
         steps = {{.text = I18n::tr("Deploy the changed files. Remove the servers that they no longer have.")}};
-    result.rollout.insert(result.rollout.end(), steps.begin(), steps.end());
+    result.rollout.append_range(steps);
     for (const std::string& warning : draft.result().warnings)
         appendUnique(result.warnings, warning);
     for (const std::string& note : draft.result().notes)

@@ -56,7 +56,7 @@ public:
         const auto* kind = kindNamed(m_change.name);
         if (!kind)
             return fail(ErrorKind::InvalidInput, "“" + m_change.name + "” is no kind of node");
-        const bool isFirst = std::ranges::count(m_design.nodes, kind->kind, &NodeSpec::kind) == 0;
+        const bool isFirst = !std::ranges::contains(m_design.nodes, kind->kind, &NodeSpec::kind);
         auto node = makeNewNode(m_design, m_constraints, [&](const auto& knownNodes, const auto& reservedNames) {
             return makeAdditionalNode(knownNodes, kind->kind, reservedNames);
         });
@@ -276,7 +276,7 @@ private:
     Status addMissingServer(PartKind kind)
     {
         const auto serverKind = serverKindOf(kind);
-        if (serverKind && std::ranges::count(m_design.nodes, *serverKind, &NodeSpec::kind) == 0)
+        if (serverKind && !std::ranges::contains(m_design.nodes, *serverKind, &NodeSpec::kind))
             HALAB_TRY(add(*serverKind, nullptr));
         return {};
     }
@@ -372,7 +372,7 @@ Result<NodeSpec> makeNewNode(
     for (const MachineSpec& machine : design.site.machines)
         takenNames.insert(machine.name);
     auto knownNodes = constraints.formerNodes;
-    knownNodes.insert(knownNodes.end(), design.nodes.begin(), design.nodes.end());
+    knownNodes.append_range(design.nodes);
     auto node = factory(knownNodes, takenNames);
     const NodeKind kind = node.kind;
     Site site = kind == NodeKind::Prometheus || kind == NodeKind::Alertmanager ? design.site : Site{};

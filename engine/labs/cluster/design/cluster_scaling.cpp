@@ -90,8 +90,8 @@ std::set<std::string> findReplicaKeys(
     for (const auto& [name, value] : siblingValues.back()) {
         const auto has = [&](const auto& other) { return other.contains(name) && other.at(name) == value; };
         const bool isAlone = siblingValues.size() == 1;
-        const bool isOwn = value == sibling || name.find("replica") != std::string::npos || name == "REPLICA";
-        if (value.find('$') == std::string::npos && (isAlone ? isOwn : std::ranges::count_if(siblingValues, has) == 1))
+        const bool isOwn = value == sibling || name.contains("replica") || name == "REPLICA";
+        if (!value.contains('$') && (isAlone ? isOwn : std::ranges::count_if(siblingValues, has) == 1))
             out.insert(name);
     }
     return out;
@@ -395,10 +395,10 @@ Result<std::vector<NodeSpec>> withNodeRestored(
 {
     Result<std::vector<NodeSpec>> updated = nodesAtRemoval;
     for (const NodeSpec& other : nodes)
-        if (updated && std::ranges::count(nodesAtRemoval, other.name, &NodeSpec::name) == 0)
+        if (updated && !std::ranges::contains(nodesAtRemoval, other.name, &NodeSpec::name))
             updated = withNodeAdded(*updated, other);
     for (const NodeSpec& other : nodesAtRemoval)
-        if (updated && other.name != name && std::ranges::count(nodes, other.name, &NodeSpec::name) == 0)
+        if (updated && other.name != name && !std::ranges::contains(nodes, other.name, &NodeSpec::name))
             updated = withNodeRemoved(*updated, other.name);
     HALAB_TRY(updated);
     const auto formerIndex = std::ranges::find(nodesAtRemoval, name, &NodeSpec::name) - nodesAtRemoval.begin();

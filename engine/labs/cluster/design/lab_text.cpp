@@ -112,7 +112,7 @@ std::string storeFile(
     const std::string& wanted, const NodeSpec& node, const std::string& text, std::map<std::string, std::string>& files)
 {
     const bool isInsideFolder = !wanted.empty() && wanted.front() != '/' && !wanted.starts_with("../") &&
-        wanted.find("/../") == std::string::npos && wanted != "lab.yaml";
+        !wanted.contains("/../") && wanted != "lab.yaml";
     const std::string fileName = wanted.substr(wanted.rfind('/') + 1);
     std::string path = isInsideFolder ? wanted : "conf/" + fileName;
     if (const auto taken = files.find(path); taken != files.end() && taken->second != text)

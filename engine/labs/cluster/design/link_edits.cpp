@@ -184,7 +184,7 @@ private:
         const auto* jobs = file.at(section());
         const auto jobName = [](const yaml::Node& job) { return memberText(&job, "job_name"); };
         std::string name = m_to.name;
-        for (int number = 2; jobs && std::ranges::count(jobs->items, name, jobName) > 0; ++number)
+        for (int number = 2; jobs && std::ranges::contains(jobs->items, name, jobName); ++number)
             name = m_to.name + "-" + std::to_string(number);
         return yaml::quoteScalar(name);
     }

@@ -71,7 +71,7 @@ Status appendListItem(edit::YamlEditor& file, const edit::YamlPath& list, const 
     if (const auto* existing = file.at(list)) {
         // An empty `[]` is replaced, because a mapping in a flow list is hard to read and to remove.
         const bool isEmptyFlowList = existing->kind == yaml::Node::Kind::Sequence && existing->items.empty();
-        if (!isEmptyFlowList || block.find(": ") == std::string::npos || !file.removeMember(list))
+        if (!isEmptyFlowList || !block.contains(": ") || !file.removeMember(list))
             return file.addItem(list, block, {});
     }
     HALAB_TRY(file.removeMember(list));

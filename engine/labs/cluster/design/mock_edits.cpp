@@ -45,7 +45,7 @@ std::optional<Result<std::string>> applyMockEdit(ClusterDesign& design, const De
     const bool isLinkEdit = change.verb == DesignEdit::link || change.verb == DesignEdit::unlink;
     const std::string& name = isLinkEdit ? change.to : change.name;
     if ((!isLinkEdit && !std::ranges::contains(nodeVerbs, change.verb)) ||
-        std::ranges::count(design.nodes, name, &NodeSpec::name) > 0)
+        std::ranges::contains(design.nodes, name, &NodeSpec::name))
         return std::nullopt;
     const auto parts = findPartsOfNode(withMocks(design.nodes, design.site), name);
     if (parts.empty())

@@ -36,7 +36,7 @@ std::string formatNodeAlias(const NodeSpec& node, const Endpoint& endpoint, std:
     std::string host = kernel::HostAliasTable::isLocalhost(endpoint.host) ? "localhost" : endpoint.host;
     if (endpoint.port == 0)
         return host;
-    if (host.find(':') != std::string::npos)
+    if (host.contains(':'))
         host = "[" + host + "]";
     const bool isNativePort = endpoint.port == node.webPort || endpoint.port == kindOf(node.kind).secondaryPort;
     const std::string name = host + ":" + std::to_string(endpoint.port);

@@ -26,8 +26,7 @@ std::string describeDestination(const yaml::Node& config, const NotificationEndp
     for (const yaml::Node& receiver : itemsOf(&config, "receivers"))
         for (const yaml::Node& integration : itemsOf(&receiver, section))
             if (const auto name = memberText(&integration, service.isMail() ? "to" : "channel"); !name.empty() &&
-                name.find("{{") == std::string::npos &&
-                std::ranges::contains(service.receivers, memberText(&receiver, "name")))
+                !name.contains("{{") && std::ranges::contains(service.receivers, memberText(&receiver, "name")))
                 names.insert(name);
     const auto known = std::ranges::find(
         receiverServices(), section, [](const ReceiverService& entry) { return std::string_view(entry.section); });

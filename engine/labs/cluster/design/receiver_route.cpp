@@ -72,7 +72,7 @@ Status addWebhookReceiver(YamlEditor& file, const std::string& name, const NodeS
 
 Result<bool> addReceiverTo(YamlEditor& file, const NodeSpec& receiver)
 {
-    if (edit::textOf(file.lines()).find("//" + receiver.name + ":") != std::string::npos)
+    if (edit::textOf(file.lines()).contains("//" + receiver.name + ":"))
         return false;
     if (findReceiverIn(file, receiver.name))
         return fail(ErrorKind::InvalidInput, "the Alertmanagers already have another receiver “" + receiver.name + "”");

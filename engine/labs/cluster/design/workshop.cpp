@@ -97,7 +97,7 @@ NodeSpec workshopNode(NodeKind kind, const std::vector<NodeSpec>& others)
         node.arguments = {"--config.file=/etc/prometheus/prometheus.yml", workshopReleaseFlag(kind),
             "--storage.tsdb.path=/prometheus"};
         auto clusterNodes = others;
-        if (std::ranges::find(clusterNodes, node.name, &NodeSpec::name) == clusterNodes.end())
+        if (!std::ranges::contains(clusterNodes, node.name, &NodeSpec::name))
             clusterNodes.insert(clusterNodes.begin(), node);
         addNodeFile(node, prometheusConfigPath, prometheusConfigFor(clusterNodes));
         addNodeFile(node, rulesPath, std::string(embedded::conf_high_availability_rules_yml));

@@ -156,7 +156,7 @@ template <bool isCordoned> bool hasCordonState(const Snapshot& lab, const LabCom
 {
     const auto machine = std::ranges::find(lab.site.machines, command.machineOrZone, &MachineView::name);
     return machine != lab.site.machines.end() && machine->isCordoned == isCordoned &&
-        std::ranges::count(lab.nodes, NodeKind::Kubernetes, &NodeView::kind) > 0;
+        std::ranges::contains(lab.nodes, NodeKind::Kubernetes, &NodeView::kind);
 }
 
 /// Returns true if the receiver `command.node` may be slow or failing. That is the case if the snapshot shows such a

@@ -43,7 +43,7 @@ bool changesConfiguration(const LabCommand& command)
 
 bool FaultDefinition::undoesAnother() const
 {
-    return std::ranges::count(faults(), keyword, &FaultDefinition::undoKeyword) > 0;
+    return std::ranges::contains(faults(), keyword, &FaultDefinition::undoKeyword);
 }
 
 FaultDefinition::Loads configurationLoadedBy(const LabCommand& command)

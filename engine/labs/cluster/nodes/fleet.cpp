@@ -153,7 +153,7 @@ void Fleet::setState(NodeSlot& slot, NodeState state, Actor by)
 EventId Fleet::record(NodeSlot& slot, std::string_view kind, Actor by, Fields extraFields)
 {
     Fields fields{{"node_kind", std::string(kindOf(slot.spec->kind).keyword)}, {"by", std::string(actorName(by))}};
-    fields.insert(fields.end(), extraFields.begin(), extraFields.end());
+    fields.append_range(extraFields);
     return slot.host->trace().record(kind, std::move(fields));
 }
 

@@ -276,7 +276,7 @@ std::vector<std::string> withFlags(std::vector<std::string> arguments, const Fla
 {
     for (const auto& [flag, values] : flags) {
         const auto matchesFlag = [&flag = flag](const std::string& argument) { return setsFlag(argument, flag); };
-        const auto position = std::find_if(arguments.begin(), arguments.end(), matchesFlag) - arguments.begin();
+        const auto position = std::ranges::find_if(arguments, matchesFlag) - arguments.begin();
         std::erase_if(arguments, matchesFlag);
         std::vector<std::string> replacements;
         for (const auto& value : values)

@@ -62,7 +62,7 @@ private:
             listening != m_ports.end())
             return Endpoint{.host = listening->host, .port = listening->port};
         const auto name = host->network().nameOf({*ip, 0});
-        if (std::ranges::count(m_nodes, name, &NodeSpec::name) == 0)
+        if (!std::ranges::contains(m_nodes, name, &NodeSpec::name))
             return std::nullopt;
         return Endpoint{.host = name, .port = address.port};
     }
@@ -75,7 +75,7 @@ private:
             return Endpoint{.host = listening->host, .port = listening->port};
         for (const auto& node : m_nodes) // a node that is down gets its port back when it starts
             for (const auto& [own, published] : node.publish)
-                if (published == port && std::ranges::count(m_ports, node.name, &PortInfo::host) == 0)
+                if (published == port && !std::ranges::contains(m_ports, node.name, &PortInfo::host))
                     return Endpoint{.host = node.name, .port = own};
         return std::nullopt;
     }

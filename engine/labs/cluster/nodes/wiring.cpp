@@ -198,7 +198,7 @@ std::map<std::string, std::size_t> peerGroupsOf(const std::vector<NodeSpec>& nod
 {
     const auto gossips = [](const NodeSpec& node) {
         return node.kind == NodeKind::Alertmanager &&
-            std::ranges::count(node.arguments, "--cluster.listen-address=") == 0;
+            !std::ranges::contains(node.arguments, "--cluster.listen-address=");
     };
     constexpr std::string_view flag = "--cluster.peer=";
     const NodeNameResolver names(nodes);

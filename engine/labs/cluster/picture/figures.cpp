@@ -57,7 +57,7 @@ std::string titleOf(const DiagramFrame& frame)
 {
     auto title = escapeLineForDisplay(frame.name);
     const auto machineTitle = frame.isKubernetesNode ? I18n::tr("node %1", "of Kubernetes") : I18n::tr("machine %1");
-    if (title.find(frame.isZone ? "zone" : "machine") == std::string::npos)
+    if (!title.contains(frame.isZone ? "zone" : "machine"))
         title = formatText(frame.isZone ? I18n::tr("zone %1") : machineTitle, {title});
     if (frame.isOff)
         return formatText(I18n::tr("%1 · off", "a machine or a zone"), {title});

@@ -107,7 +107,7 @@ public:
         , m_metrics(metrics)
     {
         for (const bool isZone : {false, true})
-            if (std::ranges::count(plan.frames, isZone, &DiagramFrame::isZone) > 0)
+            if (std::ranges::contains(plan.frames, isZone, &DiagramFrame::isZone))
                 m_layout.frameOverhang += (isZone ? zonePadding : machinePadding) * metrics.em;
         makeBlocks();
         m_layout.minimumSize = {measureGaps(), minimumHeight(m_blocks) + 2 * topMargin};

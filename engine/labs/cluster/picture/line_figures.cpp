@@ -5,6 +5,7 @@
 
 #include <algorithm>
 #include <cmath>
+#include <ranges>
 
 namespace halab::lab::picture {
 
@@ -63,7 +64,7 @@ void addLineWithArrowhead(Figure line, bool hasArrowhead, Figures& out)
     constexpr double length = 7, half = 3.2;
     const Point tip = line.points.back();
     const auto isFar = [&](const Point& point) { return std::hypot(tip.x - point.x, tip.y - point.y) >= length / 2; };
-    if (const auto back = std::find_if(line.points.rbegin(), line.points.rend(), isFar);
+    if (const auto back = std::ranges::find_if(std::views::reverse(line.points), isFar);
         hasArrowhead && back != line.points.rend()) {
         const double tipDistance = std::hypot(tip.x - back->x, tip.y - back->y);
         const double x = (tip.x - back->x) / tipDistance, y = (tip.y - back->y) / tipDistance;

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cmath>
 #include <limits>
+#include <ranges>
 
 namespace halab::lab::picture {
 
@@ -147,7 +148,7 @@ Polyline routeTriangleSide(const CardGeometry& from, const CardGeometry& to)
     const bool isLevel = std::abs(to.anchor.center().y - from.anchor.center().y) < layerOffset; // a pair
     auto path = exitStub(from, isRight, (isLevel ? 2 : direction) * 2 * layerOffset);
     const auto end = exitStub(to, !isRight, (isLevel ? 2 : -direction) * 2 * layerOffset);
-    path.insert(path.end(), end.rbegin(), end.rend());
+    path.append_range(std::views::reverse(end));
     return path;
 }
 
@@ -201,7 +202,7 @@ public:
         auto second = from == to ? first : addStubs(bundle, bundle.to, targetX, geometry.targetStubs);
         geometry.crossing = crossInnerColumns(m_layout, from, to, boundsOf(first).center(), boundsOf(second).center());
         if (geometry.crossing.empty()) {
-            first.insert(first.end(), second.begin(), second.end());
+            first.append_range(second);
             geometry.trunk = {verticalSpan(first)};
             return geometry;
         }
@@ -304,8 +305,8 @@ Polyline pathAlongBundle(const BundleGeometry& geometry, const LinkView& link)
 {
     auto path = geometry.sourceStubs.at(link.from);
     const auto& end = (geometry.targetStubs.empty() ? geometry.sourceStubs : geometry.targetStubs).at(link.to);
-    path.insert(path.end(), geometry.crossing.begin(), geometry.crossing.end());
-    path.insert(path.end(), end.rbegin(), end.rend());
+    path.append_range(geometry.crossing);
+    path.append_range(std::views::reverse(end));
     return path;
 }
 

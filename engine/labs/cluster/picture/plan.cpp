@@ -113,7 +113,7 @@ std::set<std::string> planFrames(
                 .isOff = machine.isOff,
                 .isCutOff = machine.isCutOff,
                 .isCordoned = machine.isCordoned,
-                .isKubernetesNode = std::ranges::count(nodes, NodeKind::Kubernetes, &NodeView::kind) > 0});
+                .isKubernetesNode = std::ranges::contains(nodes, NodeKind::Kubernetes, &NodeView::kind)});
     return framed;
 }
 

@@ -13,7 +13,7 @@ std::vector<std::string> sortedHashKeys(const std::vector<double>& hashes)
     out.reserve(hashes.size());
     for (const double hash : hashes)
         out.push_back(std::to_string(hash));
-    std::sort(out.begin(), out.end());
+    std::ranges::sort(out);
     return out;
 }
 
@@ -25,8 +25,8 @@ NotificationContent contentFromFingerprints(const SentNotification& notification
     for (const auto& alert : notification.alerts)
         if (!alert.fingerprint.empty())
             (alert.isFiring ? out.firing : out.resolved).push_back(alert.fingerprint);
-    std::sort(out.firing.begin(), out.firing.end());
-    std::sort(out.resolved.begin(), out.resolved.end());
+    std::ranges::sort(out.firing);
+    std::ranges::sort(out.resolved);
     return out;
 }
 

@@ -9,6 +9,7 @@
 
 #include <algorithm>
 #include <map>
+#include <ranges>
 
 namespace halab::explain::diagnoses {
 
@@ -81,7 +82,7 @@ const HistoryEvent* findConflictingUpdate(const RepeatedNotification& repeat, co
     if (const auto next = std::ranges::find_if(later, isFromOtherServer); next != later.end())
         return wasFiringAt(**next, change.flush.at) ? *next : nullptr;
     const auto earlier = repeat.receivedAlerts.updatesBefore(change.flush, change.alert);
-    const auto last = std::find_if(earlier.rbegin(), earlier.rend(), isFromOtherServer);
+    const auto last = std::ranges::find_if(std::views::reverse(earlier), isFromOtherServer);
     const auto serverUpdate =
         std::find_if(last, earlier.rend(), [&](const HistoryEvent* update) { return update->peer == server; });
     return serverUpdate != earlier.rend() && !isFiringUpdate(**serverUpdate) && wasFiringAt(**last, change.flush.at)
@@ -145,7 +146,7 @@ void explainInterruptions(const RepeatedNotification& repeat, const AlertStateCh
                                         "In between, wait for the longest “for” of your rules.");
         }
         diagnosis.details += " " + formatText(text, {server});
-        diagnosis.events.insert(diagnosis.events.end(), events.begin(), events.end());
+        diagnosis.events.append_range(events);
     }
 }
 

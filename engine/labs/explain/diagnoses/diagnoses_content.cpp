@@ -27,7 +27,7 @@ std::size_t countAdded(const std::vector<std::string>& current, const std::vecto
 {
     assert(std::ranges::is_sorted(current) && std::ranges::is_sorted(previous));
     std::vector<std::string> out;
-    std::set_difference(current.begin(), current.end(), previous.begin(), previous.end(), std::back_inserter(out));
+    std::ranges::set_difference(current, previous, std::back_inserter(out));
     return out.size();
 }
 
@@ -110,7 +110,7 @@ bool hasAlertUnknownTo(const RepeatedNotification& repeat, const SentNotificatio
     return std::ranges::any_of(sent.alerts, [&](const AlertRef& alert) {
         const auto later = repeat.receivedAlerts.updatesAfter(*other.flush, alert);
         return alert.isFiring && !alert.fingerprint.empty() &&
-            std::ranges::count(other.alerts, alert.fingerprint, &AlertRef::fingerprint) == 0 &&
+            !std::ranges::contains(other.alerts, alert.fingerprint, &AlertRef::fingerprint) &&
             repeat.receivedAlerts.updatesBefore(*other.flush, alert).empty() &&
             (later.empty() || later.front()->at > repeat.current.at);
     });

@@ -12,6 +12,7 @@
 #include <algorithm>
 #include <chrono>
 #include <iterator>
+#include <ranges>
 
 namespace halab::explain::diagnoses {
 
@@ -30,7 +31,7 @@ bool wasResolvedBeforeFlush(const RepeatedNotification& repeat)
             std::ranges::any_of(event.alerts, [](const AlertRef& alert) { return !alert.isFiring; });
     };
     const auto& events = repeat.clusterHistory.events;
-    const auto last = std::find_if(events.rbegin(), events.rend(), isResolvedUpdate);
+    const auto last = std::ranges::find_if(std::views::reverse(events), isResolvedUpdate);
     return alertsFiringAgain(repeat).empty() && last != events.rend() && last->at < repeat.current.flushedAt;
 }
 

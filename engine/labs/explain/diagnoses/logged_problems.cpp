@@ -116,7 +116,7 @@ LoggedProblem makeNotifyFailureProblem(const Occurrences& occurrences)
 LoggedProblem makeDroppedAlertsProblem(const Occurrences& occurrences)
 {
     const HistoryEvent& last = *occurrences.back();
-    const bool isAtStop = last.source.message.find("shutdown") != std::string::npos;
+    const bool isAtStop = last.source.message.contains("shutdown");
     const auto* details = last.peer.empty()
         ? I18n::trNoop("All Alertmanagers share this queue. One that hangs holds it up, so the healthy ones miss these "
                        "alerts, too.")
@@ -218,8 +218,8 @@ std::string joinAdvice(const HistoryEvent& failure)
 {
     if (failure.kind == HistoryEventKind::ClusterLabelRejected)
         return I18n::tr("Give all Alertmanagers of one cluster the same --cluster.label.");
-    const auto* known = std::ranges::find_if(
-        joinErrors, [&](const auto& error) { return failure.text.find(error.substring) != std::string::npos; });
+    const auto* known =
+        std::ranges::find_if(joinErrors, [&](const auto& error) { return failure.text.contains(error.substring); });
     return formatText(I18n::tr(known->advice), {failure.peer});
 }
 

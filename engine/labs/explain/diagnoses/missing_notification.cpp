@@ -15,6 +15,7 @@
 #include <chrono>
 #include <iterator>
 #include <string_view>
+#include <ranges>
 
 namespace halab::explain {
 
@@ -45,7 +46,7 @@ Diagnosis expectedCause(std::string summary, std::string details = {})
 
 const HistoryEvent* lastUncancelledEvent(const GroupHistory& history, HistoryEventKind kind)
 {
-    const auto found = std::find_if(history.events.rbegin(), history.events.rend(),
+    const auto found = std::ranges::find_if(std::views::reverse(history.events),
         [&](const HistoryEvent* event) { return event->kind == kind && !isCancellation(event->text); });
     return found == history.events.rend() ? nullptr : *found;
 }

@@ -114,8 +114,8 @@ std::optional<Time> entryArrivalTime(
     if (!member.empty() && member == notification.member)
         return notification.isAwaitingResponse || notification.senderError ? std::nullopt
                                                                            : std::optional(notification.at);
-    const auto begin = std::lower_bound(history.events.begin(), history.events.end(), notification.at - timingTolerance,
-        [](const HistoryEvent* event, Time at) { return event->at < at; });
+    const auto begin =
+        std::ranges::lower_bound(history.events, notification.at - timingTolerance, {}, &HistoryEvent::at);
     for (auto it = begin; it != history.events.end() && (*it)->at < notification.at + flushRoundMax; ++it)
         if ((*it)->kind == HistoryEventKind::EntryReceived && (*it)->member == member && (*it)->entry &&
             notification.entry && (*it)->entry->at == notification.entry->at)

@@ -15,7 +15,7 @@ void ClusterHistory::sort()
     order.reserve(events.size());
     for (const auto& event : events)
         order.emplace_back(event.at, order.size());
-    std::sort(order.begin(), order.end());
+    std::ranges::sort(order);
     for (std::size_t first = 0; first < events.size(); ++first) {
         if (order[first].second == first)
             continue;

@@ -109,7 +109,7 @@ bool ClusterTimeline::wasUdpBlocked(const std::string& member, const std::string
         const auto* peerState = membershipAt(name, at);
         return peerState == nullptr || peerState->ownName.empty() || peerState->ownName == peer;
     };
-    return std::any_of(m_udpBlocks.begin(), m_udpBlocks.end(), [&](const UdpBlock& block) {
+    return std::ranges::any_of(m_udpBlocks, [&](const UdpBlock& block) {
         const bool isBetween = (block.member == member && mayHavePeerName(other, block.peer, block.at)) ||
             (block.member == other && mayHavePeerName(member, block.peer, block.at));
         return isBetween && block.at >= after && block.at <= before;

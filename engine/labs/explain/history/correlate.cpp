@@ -136,8 +136,8 @@ void alignClocks(ClusterHistory& clusterHistory)
         // keeps its clock.
         auto next = waiting.begin();
         for (auto it = waiting.begin(); it != waiting.end() && !aligned.empty(); ++it) {
-            const auto reference = std::find_if(aligned.begin(), aligned.end(),
-                [&](const auto& other) { return clocks.offset(*it, other).has_value(); });
+            const auto reference =
+                std::ranges::find_if(aligned, [&](const auto& other) { return clocks.offset(*it, other).has_value(); });
             if (reference == aligned.end())
                 continue;
             clusterHistory.members[*it].clockOffset =

@@ -197,7 +197,7 @@ FlushList candidateFlushes(const FlushIndex& index, const HistoryEvent& failure)
     const bool isFinal = failure.kind == HistoryEventKind::GaveUp;
     if (!isFinal || failure.number > 1)
         preferMatching(out, [&](const LinkedFlush* flush) { return index.hasOtherAttempts(*flush, failure, isFinal); });
-    if (isFinal && failure.text.find("retry canceled after") != std::string::npos && !index.wasInterrupted(failure))
+    if (isFinal && failure.text.contains("retry canceled after") && !index.wasInterrupted(failure))
         preferTimedOut(out, failure);
     return out;
 }
@@ -290,7 +290,7 @@ void inferGroupsFromAttempts(ClusterHistory& clusterHistory)
             continue;
         auto& groups = tried[{event.member, event.target.receiver, event.target.integration}];
         auto& group = event.target.group;
-        const bool wasRetried = event.number > 1 || event.text.find("retry canceled after") != std::string::npos;
+        const bool wasRetried = event.number > 1 || event.text.contains("retry canceled after");
         if (event.kind == HistoryEventKind::GaveUp && group.empty() && event.candidateGroups.empty() && wasRetried &&
             groups.size() == 1)
             group = *groups.begin();

@@ -40,9 +40,9 @@ std::vector<GroupHistory> groupEventsByTarget(const ClusterHistory& clusterHisto
     for (auto& [target, history] : histories) {
         history.target = target;
         const auto& sharedEvents = shared[target.group];
-        history.events.insert(history.events.end(), sharedEvents.begin(), sharedEvents.end());
+        history.events.append_range(sharedEvents);
         // Events are stored in one sorted vector, so pointer order is time order.
-        std::sort(history.events.begin(), history.events.end(), std::less<>());
+        std::ranges::sort(history.events, std::less<>());
         for (const HistoryEvent* failure : ambiguous[target.group]) {
             if (target.receiver.empty() ||
                 (failure->target.receiver == target.receiver && failure->target.integration == target.integration))
@@ -89,7 +89,7 @@ void addSentNotification(const HistoryEvent& sent, const FlushContext& context, 
         .source = sent.source,
         .flush = context.flush,
         .sent = &sent};
-    std::sort(notification.alerts.begin(), notification.alerts.end());
+    std::ranges::sort(notification.alerts);
     notification.isAllResolved = sent.isAllResolved ? sent.isAllResolved : areAlertsAllResolved(notification.alerts);
     if (isUnconfirmed)
         notification.senderError = sent.text;

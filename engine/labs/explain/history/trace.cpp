@@ -13,6 +13,7 @@
 #include <string_view>
 #include <tuple>
 #include <utility>
+#include <ranges>
 
 namespace halab::explain {
 
@@ -88,7 +89,7 @@ private:
         if (event.fieldText("blocked") == "UDP" && !event.fieldBool("cut"))
             m_blocks.push_back(&event);
         if (const auto& lost = m_unreceived[link]; m_changedLinks.insert(link).second && lost.size() >= lostPacketsMin)
-            m_blocks.insert(m_blocks.end(), lost.begin(), lost.end());
+            m_blocks.append_range(lost);
     }
 
     void onGossip(const Event& event)
@@ -115,8 +116,8 @@ public:
         m_now = event.at;
         m_currentAttempt = m_deliveries.onEvent(event).attempt;
         m_udpBlocks.onEvent(event);
-        const auto found = std::find_if(
-            handlers.begin(), handlers.end(), [&](const auto& handler) { return handler.first == event.kind; });
+        const auto found =
+            std::ranges::find_if(handlers, [&](const auto& handler) { return handler.first == event.kind; });
         if (found == handlers.end())
             return;
         auto historyEvent = makeHistoryEvent(event);
@@ -422,7 +423,7 @@ private:
                 attemptEvent.member == field::from(event) && attemptEvent.target.group == historyEvent.target.group &&
                 attemptEvent.isAllResolved == hasNoFiringAlerts(event);
         };
-        if (const auto found = std::find_if(m_attempts.rbegin(), m_attempts.rend(), matchesArrival);
+        if (const auto found = std::ranges::find_if(std::views::reverse(m_attempts), matchesArrival);
             found != m_attempts.rend())
             found->historyEvent.arrivedAt = event.at;
         return false;

@@ -28,7 +28,7 @@ std::size_t escapeSequenceLength(std::string_view text)
 
 std::string_view withoutColours(std::string_view line, std::string& buffer)
 {
-    if (std::ranges::none_of(escapePrefixes, [&](auto escape) { return line.find(escape) != std::string_view::npos; }))
+    if (std::ranges::none_of(escapePrefixes, [&](auto escape) { return line.contains(escape); }))
         return line;
     buffer.clear();
     for (std::size_t i = 0; i < line.size();) {

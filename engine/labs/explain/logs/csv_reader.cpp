@@ -34,7 +34,7 @@ char detectSeparator(std::string_view header)
     char out = 0;
     std::ptrdiff_t bestCount = 0;
     for (const char separator : {',', ';', '\t'}) {
-        const auto count = std::count(header.begin(), header.end(), separator);
+        const auto count = std::ranges::count(header, separator);
         if (count > bestCount) {
             bestCount = count;
             out = separator;
@@ -58,7 +58,7 @@ std::optional<CsvReader> CsvReader::open(
     out.m_offset = std::min(text.find_first_not_of("\r\n", out.m_offset), text.size());
     out.m_separator = detectSeparator(lineAt(out.m_offset));
     auto header = out.m_separator == 0 ? std::nullopt : out.next();
-    if (!header || std::any_of(header->cells.begin(), header->cells.end(), isExpectedCell))
+    if (!header || std::ranges::any_of(header->cells, isExpectedCell))
         return std::nullopt;
     out.m_columns = std::move(header->cells);
     auto probe = out;
@@ -66,8 +66,7 @@ std::optional<CsvReader> CsvReader::open(
         const auto row = probe.next();
         if (!row)
             break;
-        if (row->cells.size() == out.m_columns.size() &&
-            std::any_of(row->cells.begin(), row->cells.end(), isExpectedCell))
+        if (row->cells.size() == out.m_columns.size() && std::ranges::any_of(row->cells, isExpectedCell))
             return out;
     }
     return std::nullopt;

@@ -30,7 +30,7 @@ public:
     {
         return index < m_columns.size() ? m_columns[index] : std::string_view();
     }
-    bool hasColumn(std::string_view name) const { return std::ranges::find(m_columns, name) != m_columns.end(); }
+    bool hasColumn(std::string_view name) const { return std::ranges::contains(m_columns, name); }
 
 private:
     std::string_view m_text;

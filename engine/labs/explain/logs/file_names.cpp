@@ -68,8 +68,8 @@ bool isNamedLikeALog(std::string_view path)
     static constexpr std::array<std::string_view, 7> extensions{
         ".log", ".jsonl", ".ndjson", ".nflog", ".silences", ".stderr", ".stdout"};
     // "Explore-logs-2026-12-20 10_00_00.txt"
-    const bool isDownload = name.find("-logs-") != std::string_view::npos &&
-        (name.ends_with(".txt") || name.ends_with(".json") || name.ends_with(".csv"));
+    const bool isDownload =
+        name.contains("-logs-") && (name.ends_with(".txt") || name.ends_with(".json") || name.ends_with(".csv"));
     return name == "nflog" || name == "silences" || isDownload ||
         std::ranges::any_of(extensions, [&](std::string_view extension) { return name.ends_with(extension); });
 }

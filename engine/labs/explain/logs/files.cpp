@@ -230,9 +230,9 @@ private:
         if (readSilenceList(bytes, m_clusterHistory))
             return true;
         const auto before = m_clusterHistory.events.size();
-        const bool isSilences = name.find("silences") != std::string_view::npos;
+        const bool isSilences = name.contains("silences");
         if (!isSilences && readNotificationLog(bytes, memberOf(file), file.path, m_clusterHistory) &&
-            (!bytes.empty() || name.find("nflog") != std::string_view::npos)) {
+            (!bytes.empty() || name.contains("nflog"))) {
             m_clusterHistory.members.try_emplace(memberOf(file));
             m_eventCount += m_clusterHistory.events.size() - before;
             return true;
@@ -260,7 +260,7 @@ bool looksLikeServerLog(std::string_view text)
     const auto inspect = [&out](const SavedLine& saved) {
         out = out || saved.line.isFromAlertmanager() || saved.line.isFromPrometheus() ||
             parseHistoryEvent(saved.line).has_value() || !saved.line.text("caller").empty() ||
-            saved.line.text("source").find(".go:") != std::string::npos;
+            saved.line.text("source").contains(".go:");
     };
     forEachSavedLine(text.substr(0, sampleBytesMax), inspect);
     if (!out && text.size() <= sampleBytesMax)

@@ -41,8 +41,7 @@ std::vector<AlertRef> parseAlertsWithFingerprints(std::string_view text)
     for (auto at = text.find('[', begin); at != std::string_view::npos; at = text.find('[', at + 1)) {
         const auto id = text.substr(at + 1, shortFingerprintLength);
         const auto rest = text.substr(std::min(at + 1 + shortFingerprintLength, text.size()));
-        const auto state =
-            std::find_if(states.begin(), states.end(), [&](const auto& suffix) { return rest.starts_with(suffix); });
+        const auto state = std::ranges::find_if(states, [&](const auto& suffix) { return rest.starts_with(suffix); });
         if (!isShortFingerprint(id) || state == states.end())
             continue;
         out.push_back({.name = std::string(text.substr(begin, at - begin)),
@@ -138,7 +137,7 @@ int parseAttemptCount(const HistoryEvent& failure)
     if (end == std::string_view::npos || begin == std::string_view::npos)
         return out;
     std::from_chars(error.data() + begin + countPrefix.size(), error.data() + end, out);
-    const bool countsOneMore = error.find(timeoutMarker) != std::string_view::npos && failure.target.group.empty();
+    const bool countsOneMore = error.contains(timeoutMarker) && failure.target.group.empty();
     return countsOneMore ? out - 1 : out;
 }
 
@@ -316,7 +315,7 @@ bool isKnownLogMessage(std::string_view message) { return findMessagePattern(mes
 void redactGroupKeys(HistoryEvent& event)
 {
     for (std::string* key : {&event.target.group, event.entry ? &event.entry->target.group : nullptr})
-        if (key != nullptr && key->find("://") != std::string::npos)
+        if (key != nullptr && key->contains("://"))
             *key = redact::redactMessage(*key);
 }
 

@@ -9,7 +9,7 @@ std::optional<LineFragment> parseCriFragment(std::string_view line)
 {
     static constexpr std::size_t timestampLengthMax = 40;
     const auto space = line.find(' ');
-    if (space > timestampLengthMax || line.substr(0, space).find('T') == std::string_view::npos)
+    if (space > timestampLengthMax || !line.substr(0, space).contains('T'))
         return std::nullopt;
     const auto rest = line.substr(space + 1);
     const bool isStream = rest.starts_with("stdout ") || rest.starts_with("stderr ");

@@ -26,7 +26,7 @@ std::optional<std::string> consumeQuotedValue(std::string_view& rest)
     if (end >= rest.size())
         return std::nullopt;
     const auto plain = rest.substr(1, end - 1);
-    if (plain.find('\\') == std::string_view::npos) { // fast path: no escapes
+    if (!plain.contains('\\')) { // fast path: no escapes
         rest.remove_prefix(end + 1);
         return std::string(plain);
     }
@@ -85,7 +85,7 @@ std::optional<LogLine> LogLine::parse(std::string_view line)
 std::optional<LogLine> LogLine::fromJson(const json::Value& value)
 {
     static constexpr std::array<const char*, 3> messageKeys{"msg", "received", "memberlist"};
-    if (std::none_of(messageKeys.begin(), messageKeys.end(), [&](auto key) { return value[key].string() != nullptr; }))
+    if (std::ranges::none_of(messageKeys, [&](auto key) { return value[key].string() != nullptr; }))
         return std::nullopt;
     LogLine out;
     out.m_json = value;

@@ -79,7 +79,7 @@ void LogSegmenter::appendToSegment(const LineInfo& lineInfo, LogSegment& segment
 void LogSegmenter::finish(std::vector<LogSegment>& segments)
 {
     if (isNewestFirst())
-        std::reverse(m_lines.begin(), m_lines.end());
+        std::ranges::reverse(m_lines);
     std::vector<const LogOrigin*> origins(m_originIds.size());
     for (const auto& [origin, index] : m_originIds)
         origins[index] = &origin;

@@ -85,8 +85,8 @@ void mergeSegment(LogSegment& segment, ProcessLog& process)
             events.push_back(std::move(segment.events.front()));
     segment.events = std::move(events);
     std::ranges::sort(segment.lineHashes);
-    std::ranges::inplace_merge(process.lineHashes,
-        process.lineHashes.insert(process.lineHashes.end(), segment.lineHashes.begin(), segment.lineHashes.end()));
+    process.lineHashes.append_range(segment.lineHashes);
+    std::ranges::inplace_merge(process.lineHashes, process.lineHashes.end() - std::ssize(segment.lineHashes));
     process.timeRanges.emplace_back(segment.from, segment.until);
     process.segments.push_back(&segment);
     if (process.segments.size() == 1)

@@ -84,7 +84,7 @@ bool isPodOrContainerName(std::string_view word)
 LogOrigin parseSternPrefix(const std::vector<std::string_view>& words)
 {
     std::vector<std::string_view> names;
-    std::copy_if(words.begin(), words.end(), std::back_inserter(names), isPodOrContainerName);
+    std::ranges::copy_if(words, std::back_inserter(names), isPodOrContainerName);
     if (names.empty() || names.size() > 3)
         return {};
     return names.size() < 3 ? originFromName(names.front()) : LogOrigin{std::string(names[1]), std::string(names[0])};
@@ -101,8 +101,8 @@ OriginLabels::Kind OriginLabels::kindOf(std::string_view key)
             {"instance", Instance}, {"logstreamname", Instance}, {"replica", Instance}, {"filename", File},
             {"file", File}, {"filepath", File}, {"servicename", Job}, {"job", Job}}};
     const auto normalized = normalizeLabelKey(key);
-    const auto* found = std::find_if(
-        suffixes.begin(), suffixes.end(), [&](const auto& suffix) { return normalized.ends_with(suffix.first); });
+    const auto* found =
+        std::ranges::find_if(suffixes, [&](const auto& suffix) { return normalized.ends_with(suffix.first); });
     return found == suffixes.end() ? kindCount : found->second;
 }
 
@@ -149,7 +149,7 @@ LogOrigin OriginLabels::origin() const
     }
     for (std::size_t kind = Container; kind < kindCount; ++kind) {
         const auto& value = m_values.at(kind);
-        if (!value.empty() && !isGenericName(value) && std::find(out.begin(), out.end(), value) == out.end())
+        if (!value.empty() && !isGenericName(value) && !std::ranges::contains(out, value))
             out.push_back(value);
     }
     return out;

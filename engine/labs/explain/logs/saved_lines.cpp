@@ -28,7 +28,7 @@ bool looksLikeJson(std::string_view text)
         return false;
     const auto next = text.find_first_not_of(" \t\r\n", 1);
     return next != std::string_view::npos &&
-        std::string_view(text.front() == '{' ? "\"}" : "{[\"]").find(text[next]) != std::string_view::npos;
+        std::string_view(text.front() == '{' ? "\"}" : "{[\"]").contains(text[next]);
 }
 
 /// Returns the JSON value at the start of `text`, or std::nullopt if it is truncated.
@@ -74,7 +74,7 @@ std::size_t findLogLineStart(std::string_view line)
         auto begin = std::string_view::npos;
         for (const auto start : starts)
             for (auto at = line.find(start, from); at < begin; at = line.find(start, at + 1))
-                if (at == 0 || std::string_view(" \t:|]>").find(line[at - 1]) != std::string_view::npos)
+                if (at == 0 || std::string_view(" \t:|]>").contains(line[at - 1]))
                     begin = at;
         return begin;
     };

@@ -76,7 +76,7 @@ Result<DecodedFile> decodeFile(std::string file, std::size_t bytesMax, const std
 {
     DecodedFile out{.bytes = std::move(file)};
     for (int layer = 0; layer < compressionLayersMax; ++layer) {
-        const auto* format = std::find_if(compressionFormats.begin(), compressionFormats.end(),
+        const auto* format = std::ranges::find_if(compressionFormats,
             [&](const CompressionFormat& candidate) { return out.bytes.starts_with(candidate.magic); });
         if (format == compressionFormats.end())
             break;

@@ -96,8 +96,8 @@ void WarningCollector::add(const SavedLine& saved, const std::optional<HistoryEv
     if (const std::string error = saved.line.text("err"); !error.empty())
         text += ": " + trimSpace(error);
     text = redact::redactLogText(text);
-    const auto* known = std::ranges::find_if(
-        knownWarnings, [&](const KnownWarning& entry) { return text.find(entry.substring) != std::string::npos; });
+    const auto* known =
+        std::ranges::find_if(knownWarnings, [&](const KnownWarning& entry) { return text.contains(entry.substring); });
     m_warnings[{saved.origin, message}] = {
         .text = text.size() > warningBytesMax ? text.substr(0, text.rfind(' ', warningBytesMax)) + " …" : text,
         .advice = known == knownWarnings.end() ? std::string() : I18n::tr(known->advice),
@@ -114,7 +114,7 @@ void WarningCollector::finish(const std::string& file, std::vector<QuotedWarning
         const bool isAboutJoin =
             key.second.starts_with("memberlist: Failed to resolve") || key.second.starts_with(failedJoinText);
         const bool isRepeat =
-            (m_hasJoinFailure && isAboutJoin) || std::ranges::count(out, warning.text, &QuotedWarning::text) > 0;
+            (m_hasJoinFailure && isAboutJoin) || std::ranges::contains(out, warning.text, &QuotedWarning::text);
         if (!isRepeat && (m_serverOrigins.empty() || m_serverOrigins.contains(key.first)))
             out.emplace_back(warning).file = file;
     }
@@ -128,8 +128,7 @@ std::string addMissingTimestamps(std::string_view text)
     return joined(splitAt(text, '\n'), "\n", [&](const std::string& line) {
         if (serverError.matches(line))
             return timestamp + line;
-        return line.find("] memberlist: ") == std::string::npos ? std::string()
-                                                                : timestamp + "memberlist=" + json::quotePlain(line);
+        return !line.contains("] memberlist: ") ? std::string() : timestamp + "memberlist=" + json::quotePlain(line);
     });
 }
 

@@ -227,7 +227,7 @@ void DemoDirector::onCheckPassed(const Event& event)
     const auto questions = check->predicate->questions();
     if (step->storyboard) {
         const auto isAsking = [&](const SceneScript& scene) {
-            return std::ranges::count(questions, scene.trigger.id, &Question::id) > 0;
+            return std::ranges::contains(questions, scene.trigger.id, &Question::id);
         };
         if (std::ranges::none_of(*step->storyboard, isAsking)) // a question's own scenes have its notes
             m_omittedNoteKeys.push_back(checkNoteKey(check->id));

@@ -56,7 +56,7 @@ std::vector<SceneLine> markNamedLines(const std::vector<std::string>& lines, con
 {
     std::vector<SceneLine> out;
     for (const auto& line : lines) {
-        const auto isInLine = [&](const std::string& part) { return line.find(part) != std::string::npos; };
+        const auto isInLine = [&](const std::string& part) { return line.contains(part); };
         out.push_back(
             {std::ranges::any_of(parts, isInLine) ? ExcerptLineKind::Marked : ExcerptLineKind::Context, line});
     }
@@ -83,7 +83,7 @@ std::vector<SceneLine> keepParentLines(std::vector<SceneLine> lines)
 
 std::vector<std::string> findSelectedPaths(const NodeSpec& node, const FileSelection& selection)
 {
-    if (!selection.nodes.empty() && std::ranges::count(selection.nodes, node.name) == 0)
+    if (!selection.nodes.empty() && !std::ranges::contains(selection.nodes, node.name))
         return {};
     std::vector<std::string> paths{FileSelection::flags};
     for (const auto& [path, text] : node.files)

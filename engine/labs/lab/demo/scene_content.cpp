@@ -72,7 +72,7 @@ std::vector<Action> listSolutionActions(const Step& step, const Evidence& eviden
         if (!isLoadingEdits)
             out.push_back(action);
         if (action.kind == Action::Kind::Play && !isPuzzle)
-            out.insert(out.end(), step.play.begin(), step.play.end());
+            out.append_range(step.play);
     }
     const auto holds = [&](const auto& when) { return resolveName("{{" + when.first + "}}", evidence) == when.second; };
     std::erase_if(out, [&](const Action& action) { return !std::ranges::all_of(action.when, holds); });
@@ -125,7 +125,7 @@ void applySceneScript(
         return;
     for (const auto& excerpt : findFileExcerpts(evidence.exercise().nodes, nodesBefore, file)) {
         scene.lines.push_back(excerpt.heading());
-        scene.lines.insert(scene.lines.end(), excerpt.lines.begin(), excerpt.lines.end());
+        scene.lines.append_range(excerpt.lines);
     }
 }
 
@@ -145,7 +145,7 @@ std::optional<Scene> makeAnnouncement(const Step& step, const Evidence& evidence
             phrases.empty() ? phrase : formatText(I18n::tr("%1, then %2", "two planned actions"), {phrases, phrase});
         auto& pointed = planned.isOnLink ? scene.focus.pointedLink : scene.focus.pointedParts;
         if (!planned.isOnLink || pointed.empty())
-            pointed.insert(pointed.end(), planned.targets.begin(), planned.targets.end());
+            pointed.append_range(planned.targets);
     }
     if (changesConfiguration(step.solve.front().command))
         phrases =

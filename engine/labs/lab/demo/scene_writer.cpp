@@ -282,7 +282,7 @@ void SceneWriter::addLeadAndNotes(Scene& scene, const StepView& view)
     if (!lead.empty() && !isBeforeAction &&
         (m_ledSteps.insert(scene.step).second || (scene.kind == Scene::Kind::Question && scene.lead.empty())))
         scene.lead = fill(lead);
-    if (isFirst && std::ranges::count(scene.noteKeys, stepNoteKey(view.id)) == 0)
+    if (isFirst && !std::ranges::contains(scene.noteKeys, stepNoteKey(view.id)))
         scene.noteKeys.insert(scene.kind == Scene::Kind::Announcement ? scene.noteKeys.end() : scene.noteKeys.begin(),
             stepNoteKey(view.id));
 }

@@ -101,7 +101,7 @@ const Event* findActiveSilenceEvent(const Event& decision, const Evidence& evide
     return evidence.events().last(kind::silenceCreated, [&](const Event& created) {
         const auto id = field::id(created);
         const auto hasSameId = [&](const Event& event) { return field::id(event) == id; };
-        return silenceIds.find(id) != std::string::npos && !evidence.events().last(kind::silenceExpired, hasSameId);
+        return silenceIds.contains(id) && !evidence.events().last(kind::silenceExpired, hasSameId);
     });
 }
 

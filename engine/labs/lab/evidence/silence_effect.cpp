@@ -48,7 +48,7 @@ bool SilenceEffect::selects(const std::string& name, const std::string& value) c
         return matcher.name() == name && !matcher.matches(std::string_view(value));
     };
     return spells(name, value) ||
-        (std::ranges::count(m_matchers, name, &model::Matcher::name) > 0 && std::ranges::none_of(m_matchers, rejects));
+        (std::ranges::contains(m_matchers, name, &model::Matcher::name) && std::ranges::none_of(m_matchers, rejects));
 }
 
 bool SilenceEffect::mentions(const std::string& name, const std::string& value) const

@@ -4,6 +4,7 @@
 
 #include <algorithm>
 #include <utility>
+#include <ranges>
 
 namespace halab::lab::journal {
 
@@ -18,7 +19,7 @@ void eraseReplacedDrafts(std::vector<LabCommand>& commands, const LabCommand& ed
     const auto loadsFile = [&](const LabCommand& command) { return loadsEdit(command, edit); };
     const auto firstDraft = commands.size() > fullHistoryCommandsMax
         ? commands.begin()
-        : std::find_if(commands.rbegin(), commands.rend(), loadsFile).base();
+        : std::ranges::find_if(std::views::reverse(commands), loadsFile).base();
     const auto isReplaced = [&](const LabCommand& old) { return old.node == edit.node && old.file == edit.file; };
     commands.erase(std::remove_if(firstDraft, commands.end(), isReplaced), commands.end());
 }

@@ -163,7 +163,7 @@ public:
         const auto* members = m_object.object();
         for (std::size_t i = 0; members && i < members->size(); ++i) {
             const auto& name = (*members)[i].first;
-            if (std::ranges::find(m_knownKeys, name) == m_knownKeys.end())
+            if (!std::ranges::contains(m_knownKeys, name))
                 reportError("unknown key “" + name + "”");
         }
     }

@@ -113,11 +113,11 @@ std::set<std::string> DesignApplier::applyMembership(const std::vector<NodeSpec>
     if (std::ranges::equal(m_exercise.nodes, specs, {}, &NodeSpec::name, &NodeSpec::name))
         return {};
     for (const NodeSpec& node : m_exercise.nodes) {
-        if (std::ranges::count(specs, node.name, &NodeSpec::name) > 0)
+        if (std::ranges::contains(specs, node.name, &NodeSpec::name))
             continue;
         retireNode(node, by);
         // A renamed node publishes the same ports, so they must be free at once.
-        if (!node.publish.empty() && std::ranges::count(specs, node.publish, &NodeSpec::publish) > 0)
+        if (!node.publish.empty() && std::ranges::contains(specs, node.publish, &NodeSpec::publish))
             (void)m_fleet.kill(node.name, by);
     }
     std::vector<NodeSpec> nodes;

@@ -29,8 +29,7 @@ double PaceLog::effectiveSpeed() const { return m_isSlow ? m_world.pace().reache
 
 Duration PaceLog::lagSince(Time since) const
 {
-    const auto after = std::upper_bound(
-        m_lagHistory.begin(), m_lagHistory.end(), since, [](Time t, const auto& entry) { return t < entry.first; });
+    const auto after = std::ranges::upper_bound(m_lagHistory, since, {}, &std::pair<Time, Duration>::first);
     const auto before = after == m_lagHistory.begin() ? Duration::zero() : std::prev(after)->second;
     return m_world.pace().late - before;
 }

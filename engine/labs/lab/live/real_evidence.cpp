@@ -57,7 +57,7 @@ bool isRealEvidence(const Event& event)
         std::to_array<std::string_view>({kind::log, kind::labReady, kind::labPace, kind::stepStarted, kind::stepPassed,
             kind::checkChanged, kind::uiOpened, kind::configReloaded, kind::nodeReady, kind::nodeFailed});
     const auto actor = field::actor(event);
-    return actor == "student" || actor == "solve" || std::ranges::count(kinds, event.kind) > 0;
+    return actor == "student" || actor == "solve" || std::ranges::contains(kinds, event.kind);
 }
 
 void reduceToPlan(Snapshot& snapshot, const Evidence& evidence)

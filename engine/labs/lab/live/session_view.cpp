@@ -214,8 +214,8 @@ void SessionView::rebuildLinksFrom(const std::string& node)
     std::vector<LinkView> out;
     for (const auto& spec : m_exercise.nodes) {
         const auto& sourceLinks = spec.name == node ? currentLinks : m_links;
-        std::copy_if(sourceLinks.begin(), sourceLinks.end(), std::back_inserter(out),
-            [&](const LinkView& link) { return link.from == spec.name; });
+        std::ranges::copy_if(
+            sourceLinks, std::back_inserter(out), [&](const LinkView& link) { return link.from == spec.name; });
     }
     m_links = std::move(out);
     m_model.retainLinks(m_links);

@@ -63,7 +63,7 @@ std::vector<SceneLine> StepOutcomes::findChangedLines() const
         return out;
     for (const auto& excerpt : findFileExcerpts(m_evidence.exercise().nodes, m_nodesBeforeGoal)) {
         out.push_back(excerpt.heading());
-        out.insert(out.end(), excerpt.lines.begin(), excerpt.lines.end());
+        out.append_range(excerpt.lines);
     }
     return out;
 }

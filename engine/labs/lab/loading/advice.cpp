@@ -246,7 +246,7 @@ void checkExpectedFindings(const AdviceContext& context)
                 finding.message + " If this is intended, add " + finding.rule + " to “expect”");
     }
     for (const auto& rule : expected) {
-        if (std::ranges::find(findings, rule, &LintFinding::rule) == findings.end())
+        if (!std::ranges::contains(findings, rule, &LintFinding::rule))
             context.report("expected-flaw-missing", context.root.find("expect"),
                 "“expect” names “" + rule + "”, but the nodes do not have this problem");
     }
@@ -302,7 +302,7 @@ std::size_t countWords(std::string_view text)
 
 bool isRuleSuppressed(const Exercise& exercise, std::string_view rule)
 {
-    return exercise.text.find("halab: allow " + std::string(rule)) != std::string::npos;
+    return exercise.text.contains("halab: allow " + std::string(rule));
 }
 
 } // namespace

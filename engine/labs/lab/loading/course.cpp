@@ -8,6 +8,7 @@
 
 #include <algorithm>
 #include <set>
+#include <ranges>
 
 namespace halab::lab {
 
@@ -39,10 +40,7 @@ const std::vector<yaml::Node>& readRequiredList(
     return node->items;
 }
 
-bool isFolderName(const std::string& name)
-{
-    return !name.empty() && name.front() != '.' && name.find('/') == std::string::npos;
-}
+bool isFolderName(const std::string& name) { return !name.empty() && name.front() != '.' && !name.contains('/'); }
 
 /// Parses a folder name and adds it to `seenFolders`. Reports an error and returns an empty string if it is invalid or
 /// a duplicate.
@@ -148,7 +146,7 @@ bool resolveTrackLabs(const std::vector<ExerciseSummary>& exercises, CourseTrack
         return false;
     const auto isLab = [](const CourseTrack::Item& item) { return !item.lab.empty(); };
     std::ranges::find_if(track.days.front(), isLab)->minutes += track.openingMinutes;
-    std::find_if(track.days.back().rbegin(), track.days.back().rend(), isLab)->minutes += track.closingMinutes;
+    std::ranges::find_if(std::views::reverse(track.days.back()), isLab)->minutes += track.closingMinutes;
     return true;
 }
 
@@ -203,7 +201,7 @@ Result<CoursePlan> loadCoursePlan(const Disk& disk, const std::string& labsFolde
     if (fields.optional("ways") != nullptr) {
         for (const auto& node : readRequiredList(fields, "ways", tracksMax, reading)) {
             auto track = readTrack(node, seenFolders, reading);
-            if (std::ranges::count(plan.tracks, track.id, &CourseTrack::id) > 0)
+            if (std::ranges::contains(plan.tracks, track.id, &CourseTrack::id))
                 reading.complain(node, "the way “" + track.id + "” is listed twice");
             plan.tracks.push_back(std::move(track));
         }

@@ -76,7 +76,7 @@ void condition(const Action& action, const yaml::Node& where, Reading& reading)
         const auto pool = reading.pools.find(name);
         if (pool == reading.pools.end())
             return reading.complain(where, "“when” names the variable “" + name + "”, which does not exist");
-        if (std::find(pool->second.begin(), pool->second.end(), value) == pool->second.end())
+        if (!std::ranges::contains(pool->second, value))
             return reading.complain(where, "the variable “" + name + "” is never “" + value + "”");
     }
 }
@@ -200,7 +200,7 @@ void charts(const std::vector<StepChart>& list, const yaml::Node& where, const E
 void fork(const Fork& fork, const yaml::Node& where, const Exercise& exercise, Reading& reading)
 {
     using K = Action::Kind;
-    if (std::ranges::find(exercise.steps, fork.from, &Step::id) == exercise.steps.end())
+    if (!std::ranges::contains(exercise.steps, fork.from, &Step::id))
         reading.complain(where, "“from” names the step “" + fork.from + "”, which does not exist");
     for (const auto& one : fork.actions) {
         if (one.kind == K::Answer || one.kind == K::UiOpen)
@@ -244,7 +244,7 @@ void presses(const Step& step, const yaml::Node& where, Reading& reading)
 void namesInSteps(const yaml::Node& list, const Exercise& exercise, Reading& reading)
 {
     const auto lacksPoints = [](const Step& step) {
-        return step.checks.empty() || std::ranges::count(step.checks, 0, &Check::points) > 0;
+        return step.checks.empty() || std::ranges::contains(step.checks, 0, &Check::points);
     };
     const bool isSumKnown = reading.complaints.empty() || std::ranges::none_of(exercise.steps, lacksPoints);
     std::set<std::string> stepIds, checkIds;
@@ -332,14 +332,14 @@ void flaws(const yaml::Node& root, const yaml::Node& nodes, const Exercise& exer
     const auto isBreaking = nodeLinter().breaksLessons;
     for (const auto& one : findings) {
         const auto* node = nodes.find(one.node);
-        if (isBreaking(one.rule) && std::ranges::find(exercise.expected, one.rule) == exercise.expected.end())
+        if (isBreaking(one.rule) && !std::ranges::contains(exercise.expected, one.rule))
             reading.complain(node ? *node : nodes, one.message + " (" + one.rule + ")");
     }
     for (const auto& flaw : exercise.expected) {
         if (!nodeLinter().hasRule(flaw))
             reading.complain(*root.find("expect"),
                 "“expect” names “" + flaw + "”, which is not a rule of halab check; --explain lists the rules");
-        else if (isBreaking(flaw) && std::ranges::find(findings, flaw, &LintFinding::rule) == findings.end())
+        else if (isBreaking(flaw) && !std::ranges::contains(findings, flaw, &LintFinding::rule))
             reading.complain(
                 *root.find("expect"), "“expect” names “" + flaw + "”, but the nodes do not have this problem");
     }

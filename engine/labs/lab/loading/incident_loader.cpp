@@ -42,10 +42,7 @@ yaml::Node& memberToEdit(yaml::Node& map, const char* key)
     return added.value;
 }
 
-void appendActions(std::vector<Action>& list, const std::vector<Action>& more)
-{
-    list.insert(list.end(), more.begin(), more.end());
-}
+void appendActions(std::vector<Action>& list, const std::vector<Action>& more) { list.append_range(more); }
 
 void readFaultDebrief(MapReader& fields, IncidentFault& fault, Reading& reading)
 {
@@ -284,7 +281,7 @@ void IncidentLoader::readAnswers(MapReader& fields, Reading& reading)
         Incident::Answer answer{.question = id.scalar, .choices = {}};
         answers.strings(id.scalar, answer.choices);
         const auto isChoice = [&](const std::string& choice) {
-            return std::ranges::count(question->choices, choice) > 0;
+            return std::ranges::contains(question->choices, choice);
         };
         if (answer.choices.empty() || !std::ranges::all_of(answer.choices, isChoice))
             return reading.complain(
@@ -362,7 +359,7 @@ void IncidentLoader::addHint(MapReader& fields, const char* key)
     Hint hint{.say = {}, .cost = m_hintCost};
     auto& hints = m_exercise.steps.front().hints;
     hint.after = offerInterval * (std::ssize(hints) + 1);
-    if (fields.text(key, hint.say) && std::ranges::count(hints, hint.say, &Hint::say) == 0)
+    if (fields.text(key, hint.say) && !std::ranges::contains(hints, hint.say, &Hint::say))
         hints.push_back(std::move(hint));
 }
 

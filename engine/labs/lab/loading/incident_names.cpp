@@ -108,7 +108,7 @@ yaml::Node IncidentNames::rename(yaml::Node node) const
         item = rename(std::move(item));
     for (auto& [key, value] : node.members) {
         value = rename(std::move(value));
-        if (std::ranges::count(mapsKeyedByName, key.scalar) > 0)
+        if (std::ranges::contains(mapsKeyedByName, key.scalar))
             for (auto& entry : value.members)
                 entry.key.scalar = rename(entry.key.scalar);
     }

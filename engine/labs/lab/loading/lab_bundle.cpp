@@ -82,7 +82,7 @@ void addReferencedFiles(const LabBundle::Files& material, LabBundle::Files& file
 {
     std::vector<std::string> outside;
     for (const auto& [source, text] : material) {
-        if (std::ranges::count(splitAt(source, '/'), "..") > 0)
+        if (std::ranges::contains(splitAt(source, '/'), ".."))
             outside.push_back(source);
         else
             files[cleanFilePath(source)] = text;
@@ -130,7 +130,7 @@ Result<LabBundle> LabBundle::fromFiles(Files files)
     HALAB_TRY(exercise);
     // on another machine, the lab folder has a different name and neighbours
     for (const auto& [source, text] : exercise->material)
-        if (std::ranges::count(splitAt(source, '/'), "..") > 0)
+        if (std::ranges::contains(splitAt(source, '/'), ".."))
             return fail(ErrorKind::InvalidInput, "the file “" + source + "” is outside the lab");
     LabBundle out;
     out.m_files = std::move(files);

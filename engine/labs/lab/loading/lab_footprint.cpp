@@ -30,8 +30,7 @@ public:
     /// `allowHostPort` is set.
     void add(const std::string& text, bool allowHostPort)
     {
-        if (const auto url = text.find("://") != std::string::npos ? parseUrl(text) : fail(ErrorKind::NotFound, "");
-            url)
+        if (const auto url = text.contains("://") ? parseUrl(text) : fail(ErrorKind::NotFound, ""); url)
             return add(Endpoint{url->host, url->portOrDefault()});
         const auto parts = allowHostPort ? splitHostPort(text) : fail(ErrorKind::NotFound, "");
         Endpoint endpoint;
@@ -77,7 +76,7 @@ private:
         const bool isLab = m_exercise.node(endpoint.host) ||
             (m_currentNode && !m_names.resolve(*m_currentNode, endpoint).empty()) ||
             (isLocalhost && m_currentNode && m_currentNode->webPort == endpoint.port) ||
-            (isLoopback && std::any_of(m_exercise.nodes.begin(), m_exercise.nodes.end(), isPublished));
+            (isLoopback && std::ranges::any_of(m_exercise.nodes, isPublished));
         if (isLab || endpoint.host.empty() || endpoint.host.ends_with(".invalid")) // reserved by RFC 2606
             return;
         externalAddresses.insert(endpoint.toString());
@@ -109,7 +108,7 @@ LabFootprint footprintOf(const Exercise& exercise)
         }
         for (const auto& argument : node.arguments) {
             const auto value = argument.find('=');
-            if (value != std::string::npos && argument.find("external-url") == std::string::npos)
+            if (value != std::string::npos && !argument.contains("external-url"))
                 collector.add(argument.substr(value + 1), argument.starts_with("--cluster.peer="));
         }
     }

@@ -35,7 +35,7 @@ Status selectPart(LabPart part, Exercise& exercise)
         if (isInPart(step, part, exercise))
             selected.push_back(step);
         else
-            exercise.omittedChecks.insert(exercise.omittedChecks.end(), step.checks.begin(), step.checks.end());
+            exercise.omittedChecks.append_range(step.checks);
     }
     if (selected.empty() && !countsAsProgress(part))
         return fail(ErrorKind::NotFound, "this lab has no goal");

@@ -103,7 +103,7 @@ void addRoundChecks(const yaml::Node& list, const Round& round, std::size_t numb
             MapReader fields(item, "a check", reading);
             fields.strings("in", names);
         }
-        if (std::ranges::find(names, round.name) == names.end())
+        if (!std::ranges::contains(names, round.name))
             continue;
         auto& check = roundChecks.items.emplace_back(substituteRound(item, round.name));
         std::erase_if(check.members, [](const yaml::Member& member) { return member.key.scalar == "in"; });
@@ -133,7 +133,7 @@ void validateRoundReferences(const yaml::Node& checkList, const std::vector<Roun
         MapReader fields(item, "a check", reading);
         fields.strings("in", names);
         for (const auto& name : names) {
-            if (std::ranges::find(rounds, name, &Round::name) == rounds.end())
+            if (!std::ranges::contains(rounds, name, &Round::name))
                 reading.complain(*item.find("in"), "there is no round “" + name + "”");
         }
     }
@@ -158,10 +158,10 @@ void rounds(const yaml::Node& node, const yaml::Node* checkList, Step& out, Read
         list ? readRoundDefinitions(*list, reading) : std::vector<RoundDefinition>()) {
         out.rounds.push_back(round);
         out.play.push_back(makeRoundStartAction(round));
-        out.play.insert(out.play.end(), begin.begin(), begin.end());
+        out.play.append_range(begin);
         if (commands)
             actions(substituteRound(*commands, round.name), out.play, reading);
-        out.play.insert(out.play.end(), end.begin(), end.end());
+        out.play.append_range(end);
         out.play.push_back(makeWaitAction(rest));
         if (checkList)
             addRoundChecks(*checkList, round, out.rounds.size(), out, reading);

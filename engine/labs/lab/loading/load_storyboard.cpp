@@ -99,13 +99,13 @@ std::string findTriggerProblem(const SceneTrigger& trigger, const Step* step)
     using Kind = SceneTrigger::Kind;
     if (!step)
         return trigger.kind == Kind::Previous ? "" : "this scene has a moment, so it belongs to the “demo” of a step";
-    const auto hasAction = [&](const auto& list) { return std::ranges::count(list, trigger.id, &Action::keyword) > 0; };
+    const auto hasAction = [&](const auto& list) { return std::ranges::contains(list, trigger.id, &Action::keyword); };
     const auto asks = [&](const Check& check) {
-        return std::ranges::count(check.predicate->questions(), trigger.id, &Question::id) > 0;
+        return std::ranges::contains(check.predicate->questions(), trigger.id, &Question::id);
     };
     if (trigger.kind == Kind::Action && !hasAction(step->solve) && !hasAction(step->play))
         return "the solution of this step has no action “" + trigger.id + "”";
-    if (trigger.kind == Kind::Check && std::ranges::count(step->checks, trigger.id, &Check::id) == 0)
+    if (trigger.kind == Kind::Check && !std::ranges::contains(step->checks, trigger.id, &Check::id))
         return "this step has no check “" + trigger.id + "”";
     if ((trigger.kind == Kind::Question || trigger.kind == Kind::Answer) && std::ranges::none_of(step->checks, asks))
         return "this step has no question “" + trigger.id + "”";

@@ -5,6 +5,7 @@
 
 #include <algorithm>
 #include <array>
+#include <ranges>
 
 namespace halab::lab {
 
@@ -50,7 +51,7 @@ struct Sentence {
 /// Returns the offset of the next whitespace from `at`, skipping over code spans and placeholders.
 std::size_t findTokenEnd(std::string_view text, std::size_t at)
 {
-    while (at < text.size() && whitespaceCharacters.find(text[at]) == std::string_view::npos) {
+    while (at < text.size() && !whitespaceCharacters.contains(text[at])) {
         const std::string_view close = text[at] == '`' ? "`" : text.substr(at).starts_with("{{") ? "}}" : "";
         const auto end = close.empty() ? std::string_view::npos : text.find(close, at + close.size());
         at = end == std::string_view::npos ? at + 1 : end + close.size();
@@ -69,20 +70,18 @@ bool isListMarker(std::string_view token)
 /// brackets and asterisks.
 char trailingPunctuation(std::string_view token)
 {
-    const auto isEnd = [](char c) {
-        return isAsciiAlphanumeric(c) || std::string_view(".?!:").find(c) != std::string_view::npos;
-    };
-    const auto found = std::find_if(token.rbegin(), token.rend(), isEnd);
+    const auto isEnd = [](char c) { return isAsciiAlphanumeric(c) || std::string_view(".?!:").contains(c); };
+    const auto found = std::ranges::find_if(std::views::reverse(token), isEnd);
     return found == token.rend() || isAsciiAlphanumeric(*found) ? '\0' : *found;
 }
 
 /// Lowercases a token and trims its punctuation: "“Beats”," → "beats". Code and placeholders become "-".
 std::string normalizeWord(std::string_view token)
 {
-    if (token.find('`') != std::string_view::npos || token.find("{{") != std::string_view::npos)
+    if (token.contains('`') || token.contains("{{"))
         return "-";
     const auto first = std::ranges::find_if(token, isAsciiAlphanumeric);
-    const auto last = std::find_if(token.rbegin(), token.rend(), isAsciiAlphanumeric).base();
+    const auto last = std::ranges::find_if(std::views::reverse(token), isAsciiAlphanumeric).base();
     return first == token.end() ? std::string() : lowerAscii(std::string(first, last));
 }
 
@@ -138,7 +137,7 @@ void checkSentenceLength(const Sentence& sentence, std::vector<ReadabilityIssue>
 void checkMissingNoun(const Sentence& sentence, std::vector<ReadabilityIssue>& out)
 {
     const auto isOneOf = [](std::string_view words, std::string_view word) {
-        return words.find(" " + std::string(word) + " ") != std::string_view::npos;
+        return words.contains(" " + std::string(word) + " ");
     };
     const auto first = wordAt(sentence, 0), second = wordAt(sentence, 1);
     if (!sentence.isStatement || sentence.hasColon || (first != "who" && first != "what") ||

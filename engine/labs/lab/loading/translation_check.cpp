@@ -61,7 +61,7 @@ bool isOrdinaryWord(const std::string& node) { return std::ranges::all_of(node, 
 /// Returns true if `text` refers to `node`. A name that is an ordinary word counts only if written as **word**.
 bool refersToNode(const std::string& text, const std::string& node)
 {
-    return isOrdinaryWord(node) ? text.find("**" + node + "**") != std::string::npos : containsNodeName(text, node);
+    return isOrdinaryWord(node) ? text.contains("**" + node + "**") : containsNodeName(text, node);
 }
 
 /// Returns true for a number with an optional language-independent unit, e.g. "15 s", "2.5 s" or "90".

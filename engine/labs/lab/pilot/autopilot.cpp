@@ -160,7 +160,7 @@ Status Autopilot::play()
         const auto* fault = faultNamed(action.command.fault);
         return fault != nullptr && fault->undoesAnother();
     });
-    actions.insert(actions.end(), step->play.begin(), step->play.end());
+    actions.append_range(step->play);
     m_playedStep = step;
     if (step->challenge)
         m_playSolver.setActor(Actor::Lab); // its actions are not moves

@@ -94,7 +94,7 @@ public:
         std::vector<Action> out;
         for (auto action = solution.begin(); action != solution.end(); ++action) {
             if (action - solution.begin() == position)
-                out.insert(out.end(), own.begin(), own.end());
+                out.append_range(own);
             if (!isEditAction(*action) && !dropsLoad(*action, solution, loadsByNode))
                 out.push_back(*action);
         }
@@ -113,7 +113,7 @@ public:
                 const auto loads = [&](const Action& action) { return journal::loadsEdit(action.command, edit); };
                 return isEdited(edit) || std::ranges::any_of(solution, loads);
             });
-        out.insert(out.end(), solution.begin(), solution.end());
+        out.append_range(solution);
         return out;
     }
 

@@ -14,8 +14,8 @@ void removeOtherAlerts(NodeView& node, const std::string& subject)
 {
     if (!node.alerts)
         return;
-    std::erase_if(*node.alerts,
-        [&](const model::HeldAlert& alert) { return alert.labels.toString().find(subject) == std::string::npos; });
+    std::erase_if(
+        *node.alerts, [&](const model::HeldAlert& alert) { return !alert.labels.toString().contains(subject); });
     node.alertsFiring = int(std::ranges::count_if(*node.alerts,
         [](const model::HeldAlert& alert) { return !alert.isResolved && alert.phase != model::AlertPhase::Pending; }));
     if (node.alerts->empty())
@@ -28,7 +28,7 @@ void focusOnAlert(VariationResult& result, const std::string& subject)
 {
     std::erase_if(result.events, [&](const Event& event) {
         const auto labels = field::labels(event) + field::group(event);
-        return !labels.empty() && labels.find(subject) == std::string::npos;
+        return !labels.empty() && !labels.contains(subject);
     });
     std::set<std::string> omitted;
     std::size_t receiverCount = 0;

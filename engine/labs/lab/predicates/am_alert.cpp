@@ -31,7 +31,7 @@ public:
     std::vector<std::string> referencedNodes() const override
     {
         auto out = PerNodePredicate::referencedNodes();
-        out.insert(out.end(), m_equalOn.begin(), m_equalOn.end());
+        out.append_range(m_equalOn);
         return out;
     }
 

@@ -81,7 +81,7 @@ public:
     std::vector<std::string> referencedNodes() const override
     {
         auto out = PerNodePredicate::referencedNodes();
-        out.insert(out.end(), m_equalOn.begin(), m_equalOn.end());
+        out.append_range(m_equalOn);
         if (!m_originNode.empty())
             out.push_back(m_originNode);
         return out;

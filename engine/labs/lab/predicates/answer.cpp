@@ -69,7 +69,7 @@ void readChoiceLocations(const yaml::Node& map, Question& question, Reading& rea
             fields.required("path");
         fields.string("path", out.path);
         fields.finish();
-        if (std::ranges::find(question.choices, choice.scalar) == question.choices.end())
+        if (!std::ranges::contains(question.choices, choice.scalar))
             reading.complain(choice, "“" + choice.scalar + "” has a place, but is not one of the choices");
     }
 }
@@ -156,7 +156,7 @@ std::vector<ConditionalAnswer> readConditionalAnswers(const yaml::Node& map, con
     if (map.kind != yaml::Node::Kind::Map || question.requiresAllCorrect)
         reading.complain(map, "“instead” must be a map of choices and their conditions, beside “is” or “one_of”");
     for (const auto& [choice, condition] : map.members) {
-        if (std::ranges::find(question.choices, choice.scalar) == question.choices.end())
+        if (!std::ranges::contains(question.choices, choice.scalar))
             reading.complain(choice, "“" + choice.scalar + "” has a condition, but is not one of the choices");
         if (auto when = loading::predicateAlone(condition, reading))
             out.push_back({.choice = choice.scalar, .when = std::move(when)});

@@ -45,7 +45,7 @@ protected:
         std::vector<T> out;
         for (const auto& part : m_parts) {
             auto values = (part.get()->*getter)();
-            out.insert(out.end(), values.begin(), values.end());
+            out.append_range(values);
         }
         return out;
     }

@@ -27,11 +27,11 @@ namespace {
 /// Returns true if any key or scalar in the tree contains `text`.
 bool yamlContainsText(const yaml::Node& node, const std::string& text)
 {
-    if (node.kind == yaml::Node::Kind::Scalar && node.scalar.find(text) != std::string::npos)
+    if (node.kind == yaml::Node::Kind::Scalar && node.scalar.contains(text))
         return true;
     return std::ranges::any_of(node.items, [&](const auto& item) { return yamlContainsText(item, text); }) ||
         std::ranges::any_of(node.members, [&](const auto& member) {
-            return member.key.scalar.find(text) != std::string::npos || yamlContainsText(member.value, text);
+            return member.key.scalar.contains(text) || yamlContainsText(member.value, text);
         });
 }
 
@@ -69,7 +69,7 @@ bool isDurationAtLeast(const std::string& value, Duration minimum)
 /// Parses a URL or "host:port".
 Result<Url> parseConfiguredAddress(const std::string& text)
 {
-    return parseUrl(text.find("://") == std::string::npos ? "http://" + text : text);
+    return parseUrl(!text.contains("://") ? "http://" + text : text);
 }
 
 /// Returns true if `port` of localhost leads to `destination`, as the address on a node's card does.

@@ -123,7 +123,7 @@ public:
             return {};
         auto out = m_request->omittedNodes;
         for (const auto& trial : m_request->trials)
-            out.insert(out.end(), trial.targets.begin(), trial.targets.end());
+            out.append_range(trial.targets);
         return out;
     }
 

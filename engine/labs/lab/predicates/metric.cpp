@@ -63,7 +63,7 @@ private:
                 continue;
             const auto seriesLabels = parser.labels();
             const auto hasLabel = [&](const auto& pair) { return seriesLabels.get(pair.first) == pair.second; };
-            if (std::all_of(labels.begin(), labels.end(), hasLabel))
+            if (std::ranges::all_of(labels, hasLabel))
                 sum = sum.value_or(0) + parser.value();
         }
         return sum;

@@ -75,7 +75,7 @@ bool NotificationPredicate::matches(const Event& event, const Evidence& evidence
 {
     bool any = false;
     const auto receivers = resolveNodeNames(m_receivers, {NodeKind::Receiver}, evidence, any);
-    if (std::ranges::find(receivers, event.node) == receivers.end())
+    if (!std::ranges::contains(receivers, event.node))
         return false;
     if (!m_statusOf.empty() && !carriesLabel(event, "instance", m_statusOf))
         return false;

@@ -39,7 +39,7 @@ std::vector<std::string> resolveNodeNames(
         if (reference == "any") {
             anyIsEnough = true;
             for (const auto& node : evidence.exercise().nodes) {
-                if (std::find(kinds.begin(), kinds.end(), node.kind) != kinds.end())
+                if (std::ranges::contains(kinds, node.kind))
                     out.push_back(node.name);
             }
             continue;

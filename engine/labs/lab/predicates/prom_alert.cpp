@@ -60,7 +60,7 @@ private:
     {
         return evidence.events().first(
             m_state == "pending" ? kind::alertPending : kind::alertFiring, scope.since, [&](const Event& e) {
-                return e.node == node && std::all_of(m_match.begin(), m_match.end(), [&](const auto& label) {
+                return e.node == node && std::ranges::all_of(m_match, [&](const auto& label) {
                     const auto value = resolveValue(label.second, evidence);
                     return value && carriesLabel(e, label.first, *value);
                 });

@@ -16,7 +16,7 @@ std::vector<NarratedMoment> momentsOf(const RecordingSummary& summary)
 {
     std::vector<NarratedMoment> out;
     for (const auto& step : summary.steps)
-        out.insert(out.end(), step.moments.begin(), step.moments.end());
+        out.append_range(step.moments);
     std::ranges::sort(out, {}, &NarratedMoment::event);
     return out;
 }

@@ -40,7 +40,7 @@ void RecordedSnapshotBuilder::apply(const ViewChange& change)
         m_snapshot.site = *change.site;
     auto& machines = m_snapshot.site.machines;
     for (const auto& node : change.nodes) // older recordings name machines only in their nodes
-        if (!node.machine.empty() && std::ranges::find(machines, node.machine, &MachineView::name) == machines.end())
+        if (!node.machine.empty() && !std::ranges::contains(machines, node.machine, &MachineView::name))
             machines.push_back({.name = node.machine});
     for (const auto& response : change.responses)
         replaceOrAppend(m_snapshot.responses, response, [&](const ResponseView& existing) {

@@ -97,7 +97,7 @@ void Regrader::apply(const RecordedEvent& recorded)
     m_events.add(event);
     static constexpr std::array<std::string_view, 6> guideEventKinds{
         kind::checkChanged, kind::stepStarted, kind::labReady, kind::labFinished, kind::answerGiven, kind::stepPassed};
-    m_guideRevision += std::ranges::find(guideEventKinds, event.kind) != guideEventKinds.end();
+    m_guideRevision += std::ranges::contains(guideEventKinds, event.kind);
     if (recorded.isSecret)
         m_runner->noteSecret(event);
     else

@@ -49,6 +49,7 @@ std::size_t lineEditDistance(LineSpan left, LineSpan right)
     if (const auto longer = std::max(left.size(), right.size()); longer > comparedLinesMax)
         return longer;
     std::vector<std::size_t> row(right.size() + 1);
+    // NOLINTNEXTLINE(modernize-use-ranges): the web build lacks std::ranges::iota
     std::iota(row.begin(), row.end(), 0);
     for (const auto& line : left) {
         auto diagonal = row[0]++;

@@ -169,7 +169,7 @@ DrillActionRunner::DrillActionRunner(
 {
     Exercise copy = exercise;
     for (NodeSpec& node : copy.nodes)
-        node.start = (node.start || request.startsAllNodes) && std::ranges::count(request.omittedNodes, node.name) == 0;
+        node.start = (node.start || request.startsAllNodes) && !std::ranges::contains(request.omittedNodes, node.name);
     if (request.scriptedTrials.empty() || !request.trials.empty())
         m_drill = std::make_unique<drill::Drill>(makeDrillCopy(copy), drillOptionsOf(request));
     for (const auto& trial : request.scriptedTrials)

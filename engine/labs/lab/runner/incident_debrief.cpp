@@ -40,7 +40,7 @@ bool hasRightChoices(const Evidence& evidence)
     std::ranges::transform(answers, std::back_inserter(given),
         [&](const Incident::Answer& answer) { return findFirstAnswer(answer.question, evidence); });
     const auto isRight = [](const std::string& choice, const Incident::Answer& answer) {
-        return std::ranges::count(answer.choices, choice) > 0;
+        return std::ranges::contains(answer.choices, choice);
     };
     std::ranges::sort(given);
     do {
@@ -57,7 +57,7 @@ std::string describeChoices(const Evidence& evidence)
     for (const auto& [id, choices] : exercise.incident->answers) {
         const auto& question = *exercise.question(id);
         right.push_back(exercise.shown(question.choiceText(choices.front())));
-        if (const auto answer = findFirstAnswer(id, evidence); std::ranges::count(question.choices, answer) > 0)
+        if (const auto answer = findFirstAnswer(id, evidence); std::ranges::contains(question.choices, answer))
             given.push_back(exercise.shown(question.choiceText(answer)));
     }
     if (given.empty())

@@ -76,7 +76,7 @@ void showCauseQuestions(StepView& step, const IncidentReport& report, const Inci
             if (const auto right = std::ranges::find(incident.answers, question.id, &Incident::Answer::question);
                 right != incident.answers.end())
                 question.actualAnswer =
-                    report.outcome == Solved || std::ranges::count(right->choices, question.firstAnswer) > 0
+                    report.outcome == Solved || std::ranges::contains(right->choices, question.firstAnswer)
                     ? question.firstAnswer
                     : right->choices.front();
 }

@@ -82,7 +82,7 @@ void addFileHunks(std::vector<RepairHunk>& hunks, const std::string& node, const
 std::vector<std::string> listMissingFlags(const NodeSpec& node, const NodeSpec& other)
 {
     auto out = node.arguments;
-    std::erase_if(out, [&](const std::string& flag) { return std::ranges::count(other.arguments, flag) > 0; });
+    std::erase_if(out, [&](const std::string& flag) { return std::ranges::contains(other.arguments, flag); });
     return out;
 }
 

@@ -65,7 +65,7 @@ bool changesCluster(const Event& event)
     constexpr auto kinds = std::to_array<std::string_view>({kind::nodeStarted, kind::nodeStopping, kind::nodeKilled,
         kind::nodePaused, kind::nodeResumed, kind::nodeWiped, kind::nodeFailed, kind::nodeSkewed, kind::linkChanged,
         kind::fault, kind::configReloaded, kind::silenceCreated, kind::silenceUpdated, kind::silenceExpired});
-    return std::ranges::find(kinds, event.kind) != kinds.end();
+    return std::ranges::contains(kinds, event.kind);
 }
 
 /// Returns true if `event` reports that the student took down the node that `earlier` was about.

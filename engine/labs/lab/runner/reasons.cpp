@@ -55,12 +55,12 @@ std::string explainDuplicate(const Event& duplicate, const EventLog& events)
         "not-connected", "udp-blocked", "gossip-lost", "short-turn", "slept"};
     std::vector<Event> trace;
     for (const std::string_view kind : explain::traceKinds())
-        trace.insert(trace.end(), events.of(kind).begin(), events.of(kind).end());
+        trace.append_range(events.of(kind));
     std::ranges::sort(trace, {}, &Event::id);
     const auto sender = field::from(duplicate);
     const auto cause = explain::findNotificationCause(trace, sender, duplicate.at,
         [&](const explain::NotificationTarget& target) { return target.group == field::group(duplicate); });
-    if (!cause || std::ranges::find(missedEntryCauses, cause->name) == missedEntryCauses.end())
+    if (!cause || !std::ranges::contains(missedEntryCauses, cause->name))
         return {};
     const auto text = formatText(I18n::tr("%1 found no entry from %2 in its notification log, so it notified, too."),
         {sender, cause->previousSender});

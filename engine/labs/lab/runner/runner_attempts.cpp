@@ -81,7 +81,7 @@ void Runner::applyStudentAction()
         return restartNow(progress, StepAttempt::RestartCause::GoalAction);
     }
     const bool isTestOver =
-        attempt.isLost() && std::ranges::count(attempt.judges(), ExerciseVerdict::Unknown, &Judge::verdict) == 0;
+        attempt.isLost() && !std::ranges::contains(attempt.judges(), ExerciseVerdict::Unknown, &Judge::verdict);
     if (isEdited && isTestOver && progress.step->challenge && progress.step->anchor && !progress.step->play.empty())
         return attempt.restart(StepAttempt::RestartCause::Edited, edit);
     for (auto& judge : attempt.judges()) {

@@ -105,7 +105,7 @@ std::vector<Obstacle> Runner::obstacles() const
     const auto add = [&](std::vector<Obstacle> more) { // retains only the first obstacle of each node
         for (auto& obstacle : more) {
             if (!obstacle.otherNode.empty() || obstacle.node.empty() ||
-                std::ranges::find(out, obstacle.node, &Obstacle::node) == out.end())
+                !std::ranges::contains(out, obstacle.node, &Obstacle::node))
                 out.push_back(std::move(obstacle));
         }
     };

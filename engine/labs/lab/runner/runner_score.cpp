@@ -8,7 +8,7 @@ namespace halab::lab {
 
 bool Runner::allPassed() const
 {
-    return std::all_of(m_steps.begin(), m_steps.end(), [this](const Progress& p) { return stepPassed(p); });
+    return std::ranges::all_of(m_steps, [this](const Progress& p) { return stepPassed(p); });
 }
 
 bool Runner::hasFailed() const

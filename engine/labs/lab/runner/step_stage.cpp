@@ -33,7 +33,7 @@ StepEvidence defaultEvidence(const Exercise& exercise, const TopologyDisplayOpti
 {
     if (picture.phone || picture.notificationLog || picture.silences)
         return StepEvidence::Story;
-    if (std::ranges::count(exercise.nodes, NodeKind::Kubernetes, &NodeSpec::kind) > 0)
+    if (std::ranges::contains(exercise.nodes, NodeKind::Kubernetes, &NodeSpec::kind))
         return StepEvidence::Pods;
     return picture.samples ? StepEvidence::Samples : StepEvidence::Story;
 }

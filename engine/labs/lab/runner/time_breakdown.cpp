@@ -232,7 +232,7 @@ std::vector<StageEnd> collectStages(const Judge& judge, const NotificationPredic
     // Group stages that ended before the alert arrived did not delay it.
     const auto alertArrival = alertStages.empty() ? since : alertStages.front().event->id;
     std::erase_if(out, [&](const StageEnd& stage) { return stage.event->id < alertArrival; });
-    out.insert(out.end(), alertStages.begin(), alertStages.end());
+    out.append_range(alertStages);
     std::ranges::reverse(out);
     return out;
 }

@@ -465,7 +465,7 @@ std::optional<std::string> formatEventAsCommand(const Event& event)
 {
     static constexpr std::array<std::string_view, 4> deliberateActors{"student", "solve", "setup", "api"};
     const bool isDeliberate = event.kind == kind::answerGiven || event.kind == kind::silenceCreated ||
-        std::ranges::find(deliberateActors, field::actor(event)) != deliberateActors.end();
+        std::ranges::contains(deliberateActors, field::actor(event));
     const auto found = eventTemplates().find(event.kind);
     // the machine or zone fault is the command
     const bool isPartOfSiteFault = event.kind != kind::fault && event.field("place");

@@ -33,7 +33,7 @@ std::string removeSentencesWith(std::string_view text, std::string_view marker)
     std::string kept;
     while (!text.empty()) {
         const auto sentence = findFirstSentence(text);
-        if (sentence.find(marker) == std::string_view::npos)
+        if (!sentence.contains(marker))
             kept += sentence;
         text.remove_prefix(sentence.size());
     }

@@ -153,7 +153,7 @@ std::vector<std::string> timelineLabels(const TimelineBlock& block, Time now)
         // A group may be named after its receiver, which the row or the text then names already.
         const bool isNamed = block.subjectKey.ends_with("\n" + block.group) &&
             (block.group == block.node ||
-                (block.kind == TimelineKind::Notification && text.find(" " + block.group) != std::string::npos));
+                (block.kind == TimelineKind::Notification && text.contains(" " + block.group)));
         if (!block.group.empty() && !isNamed)
             out.push_back(formatText(I18n::tr("%1: %2", "a group, and what happens to it"), {block.group, text}));
         out.push_back(text);

@@ -147,7 +147,7 @@ HttpConfigError checkOauth2Secret(const Settings& oauth2)
             std::string(signedGrant);
     const auto algorithm = oauth2.text("signature_algorithm");
     static constexpr std::array<std::string_view, 4> algorithms{"", "RS256", "RS384", "RS512"};
-    if (std::ranges::find(algorithms, algorithm) == algorithms.end())
+    if (!std::ranges::contains(algorithms, algorithm))
         return "valid signature algorithms are RS256, RS384 and RS512";
     return {};
 }
@@ -180,7 +180,7 @@ HttpConfigError checkReservedHeaders(const Settings& http)
     if (const auto* headers = http.block("http_headers"))
         for (const auto& header : headers->all()) {
             const auto name = outbound::canonicalHeader(header.key);
-            if (std::ranges::find(reserved, name) != reserved.end())
+            if (std::ranges::contains(reserved, name))
                 return "setting header " + goQuote(name) + " is not allowed";
         }
     return {};

@@ -21,7 +21,7 @@ json::Value renderRecursively(const json::Value& value, Rendering& rendering, in
 
 json::Value renderAndParse(const std::string& source, Rendering& rendering, int depth, int& templatesLeft)
 {
-    if (source.find("{{") != std::string::npos && templatesLeft-- <= 0) {
+    if (source.contains("{{") && templatesLeft-- <= 0) {
         templatesLeft = 0;
         return json::Value(source);
     }

@@ -101,7 +101,7 @@ struct RuleFilter {
 private:
     static bool isEmptyOrContains(const std::vector<std::string>& wanted, const std::string& name)
     {
-        return wanted.empty() || std::ranges::find(wanted, name) != wanted.end();
+        return wanted.empty() || std::ranges::contains(wanted, name);
     }
 };
 

@@ -70,8 +70,7 @@ std::string validateClientHeaders(const std::map<std::string, outbound::HeaderVa
         "X-Prometheus-Remote-Read-Version", "X-Prometheus-Scrape-Timeout-Seconds", "X-Amz-Date", "X-Amz-Security-Token",
         "X-Amz-Content-Sha256"};
     for (const auto& [name, values] : headers)
-        if (const auto canonical = outbound::canonicalHeader(name);
-            std::ranges::find(reserved, canonical) != reserved.end())
+        if (const auto canonical = outbound::canonicalHeader(name); std::ranges::contains(reserved, canonical))
             return "setting header " + goQuote(canonical) + " is not allowed";
     return {};
 }

@@ -29,7 +29,7 @@ template <class Texts> std::string formatAsGoSlice(const Texts& texts) { return 
 std::string validateProtocol(const std::string& protocol, const Traits& traits)
 {
     const auto known = supportedProtocols(traits);
-    return std::ranges::find(known, protocol) != known.end()
+    return std::ranges::contains(known, protocol)
         ? std::string()
         : "unknown scrape protocol " + protocol + ", supported: " + formatAsGoSlice(known);
 }

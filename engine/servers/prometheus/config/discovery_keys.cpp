@@ -34,7 +34,7 @@ constexpr char nullSectionErrorPrefix[] = "empty or null section in ";
 /// Returns true if `path` ends in .json, .yml or .yaml and has no `*` in its directory part.
 bool isValidFileSdPattern(std::string_view path)
 {
-    return folderOf(path).find('*') == std::string::npos &&
+    return !folderOf(path).contains('*') &&
         (path.ends_with(".json") || path.ends_with(".yml") || path.ends_with(".yaml") || path.ends_with(".JSON") ||
             path.ends_with(".YML") || path.ends_with(".YAML"));
 }
@@ -88,9 +88,8 @@ constexpr std::array<std::string_view, 6> kubernetesRoles{
 
 BlockError checkKubernetesRole(const std::string& role)
 {
-    return std::ranges::find(kubernetesRoles, role) != kubernetesRoles.end()
-        ? BlockError()
-        : BlockError("unknown Kubernetes SD role " + goQuote(role));
+    return std::ranges::contains(kubernetesRoles, role) ? BlockError()
+                                                        : BlockError("unknown Kubernetes SD role " + goQuote(role));
 }
 
 BlockError checkKubernetesSelectors(const KubernetesDiscovery& discovery)
@@ -102,7 +101,7 @@ BlockError checkKubernetesSelectors(const KubernetesDiscovery& discovery)
             return error;
         if (!seen.insert(selector.role).second)
             return {"duplicated selector role: " + selector.role};
-        if (std::ranges::find(allowed, selector.role) != allowed.end())
+        if (std::ranges::contains(allowed, selector.role))
             continue;
         return {discovery.role + " role supports only " + joined(allowed) + " selectors"};
     }
@@ -227,7 +226,7 @@ BlockError checkStaticTargets(const std::vector<TargetGroup>& groups)
 {
     for (const TargetGroup& group : groups)
         for (const std::string& target : group.targets)
-            if (target.find('/') != std::string::npos)
+            if (target.contains('/'))
                 return {goQuote(target) + " is not a valid hostname", "static_configs"};
     return {};
 }

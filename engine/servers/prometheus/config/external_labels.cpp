@@ -15,7 +15,7 @@ struct ShellName {
     std::size_t length = 0;
 };
 
-bool isShellSpecialVariable(char c) { return std::string_view("*#$@!?-0123456789").find(c) != std::string_view::npos; }
+bool isShellSpecialVariable(char c) { return std::string_view("*#$@!?-0123456789").contains(c); }
 
 ShellName parseShellName(std::string_view text)
 {
@@ -27,7 +27,7 @@ ShellName parseShellName(std::string_view text)
     }
     if (isShellSpecialVariable(text.front()))
         return {.name = std::string(text.substr(0, 1)), .length = 1};
-    const auto end = std::find_if_not(text.begin(), text.end(), isAsciiWordCharacter);
+    const auto end = std::ranges::find_if_not(text, isAsciiWordCharacter);
     return {.name = std::string(text.begin(), end), .length = static_cast<std::size_t>(end - text.begin())};
 }
 

@@ -19,7 +19,7 @@ BlockError checkOtlp(const OtlpConfig& otlp, const Traits& traits)
         "", "UnderscoreEscapingWithSuffixes", "NoUTF8EscapingWithSuffixes", "NoTranslation"};
     const bool isNewerStrategy =
         otlp.translationStrategy == "UnderscoreEscapingWithoutSuffixes" && traits.isAtLeast(v3_6);
-    if (!isNewerStrategy && std::ranges::find(strategies, otlp.translationStrategy) == strategies.end())
+    if (!isNewerStrategy && !std::ranges::contains(strategies, otlp.translationStrategy))
         return {"unsupported OTLP translation strategy " + goQuote(otlp.translationStrategy)};
     if (otlp.promoteAllResourceAttributes && !otlp.promoteResourceAttributes.empty())
         return {"'promote_all_resource_attributes' and 'promote_resource_attributes' cannot be configured "
@@ -60,7 +60,7 @@ void keysOf(ConfigVisitor& keys, RuntimeConfig& runtime)
     keys.addValidator([&level = runtime.logLevel] {
         static constexpr std::array<std::string_view, 5> levels{"", "debug", "info", "warn", "error"};
         level = lowerAscii(level);
-        return std::ranges::find(levels, level) != levels.end()
+        return std::ranges::contains(levels, level)
             ? BlockError()
             : BlockError("unrecognized log level " + goQuote(level), "log_level");
     });

@@ -26,7 +26,7 @@ bool isLegacySkippedKey(std::string_view key)
     static constexpr std::array<std::string_view, 16> keys{"remote_write", "basic_auth", "authorization", "oauth2",
         "bearer_token", "bearer_token_file", "tls_config", "proxy_url", "proxy_connect_header", "query_log_file",
         "tsdb", "dns_sd_configs", "docker_sd_configs", "file_sd_configs", "http_sd_configs", "kubernetes_sd_configs"};
-    return std::ranges::find(keys, key) != keys.end();
+    return std::ranges::contains(keys, key);
 }
 
 } // namespace
@@ -115,7 +115,7 @@ void KeyReader::tlsVersion(const ConfigKey& key, std::string& out)
     registerKey(key, [this, &out](const yaml::Node& node) {
         out = yaml::toString(node, m_context.complaints()).value_or("");
         static constexpr std::array<std::string_view, 5> known{"", "TLS10", "TLS11", "TLS12", "TLS13"};
-        if (std::ranges::find(known, out) == known.end())
+        if (!std::ranges::contains(known, out))
             m_context.refuse(node, "unknown TLS version: " + out);
     });
 }

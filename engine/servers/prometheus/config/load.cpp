@@ -114,7 +114,7 @@ Result<std::vector<RuleGroupConfig>> loadRuleFiles(const Disk& disk, const Confi
                 text ? readRuleFile(*text, file, traits, semantics, false, unknownKeys) : std::unexpected(text.error());
             if (!groups)
                 return withErrorPrefix("error loading rules, previous rule set restored: ", std::move(groups).error());
-            out.insert(out.end(), groups->begin(), groups->end());
+            out.append_range(*groups);
         }
     }
     return out;

@@ -19,7 +19,7 @@ BlockError checkRemoteWrite(const RemoteWriteConfig& config, const Traits& trait
         return error;
     static constexpr std::array<std::string_view, 2> messages{
         "prometheus.WriteRequest", "io.prometheus.write.v2.Request"};
-    if (traits.isAtLeast(v2_54) && std::ranges::find(messages, config.protobufMessage) == messages.end())
+    if (traits.isAtLeast(v2_54) && !std::ranges::contains(messages, config.protobufMessage))
         return {"invalid protobuf_message value: unknown remote write protobuf message " + config.protobufMessage +
                 ", supported: prometheus.WriteRequest, io.prometheus.write.v2.Request",
             "protobuf_message"};
@@ -82,7 +82,7 @@ BlockError checkRemoteHeaders(const std::map<std::string, std::string>& headers)
             return {
                 "authorization header must be changed via the basic_auth, authorization, oauth2, or sigv4 parameter",
                 "headers"};
-        if (std::ranges::find(reserved, name) != reserved.end())
+        if (std::ranges::contains(reserved, name))
             return {header + " is a reserved header. It must not be changed", "headers"};
     }
     return {};

@@ -15,7 +15,7 @@ constexpr std::size_t listedTargetsMax = 10; ///< the most targets that one trac
 
 template <class Config> void addSources(const std::vector<Config>& configs, std::vector<SourceConfig>& out)
 {
-    out.insert(out.end(), configs.begin(), configs.end());
+    out.append_range(configs);
 }
 
 std::vector<SourceConfig> allSourceConfigs(const Discoveries& discoveries)
@@ -124,7 +124,7 @@ TargetGroups Discovery::all() const
             if (provider->hasSpoken)
                 out.try_emplace(job);
             for (const auto& [origin, groups] : provider->places)
-                out[job].insert(out[job].end(), groups.begin(), groups.end());
+                out[job].append_range(groups);
         }
     return out;
 }
@@ -212,7 +212,7 @@ void Discovery::record(const char* kind, const Provider& provider, const std::st
 {
     Fields fields{{"mechanism", std::string(configKeyName(provider.config))}, {"source", withoutPassword(place)},
         {"job", m_name == "notify" ? "alerting" : joined(provider.jobs)}};
-    fields.insert(fields.end(), more.begin(), more.end());
+    fields.append_range(more);
     m_services.host.trace().record(kind, std::move(fields));
 }
 

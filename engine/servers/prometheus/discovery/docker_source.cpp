@@ -125,7 +125,7 @@ void DockerSource::requestList(
     request("GET", m_apiVersionPrefix + path,
         [this, errorPrefix, callback = std::move(callback)](const Result<http::Response>& response) {
             std::string error;
-            if (!response && response.error().message.find("permission denied") != std::string::npos)
+            if (!response && response.error().message.contains("permission denied"))
                 error = "permission denied while trying to connect to the Docker daemon socket at " + m_config.host +
                     ": " + response.error().message;
             else if (!response)

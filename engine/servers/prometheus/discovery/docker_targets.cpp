@@ -115,7 +115,7 @@ private:
         labels.emplace_back(dockerLabelName("network_ip"), ip);
         if (const auto found = m_labelsByNetworkId.find(network["NetworkID"].text());
             found != m_labelsByNetworkId.end())
-            labels.insert(labels.end(), found->second.begin(), found->second.end());
+            labels.append_range(found->second);
         bool hasPort = false;
         const json::Value& ports = container["Ports"];
         for (std::size_t i = 0; i < ports.size(); ++i) {

@@ -13,7 +13,7 @@ namespace halab::prometheus {
 void TargetSource::log(std::string_view level, std::string_view message, Fields fields) const
 {
     Fields allFields{{"discovery", m_mechanism}, {"config", m_context.jobName}};
-    allFields.insert(allFields.end(), fields.begin(), fields.end());
+    allFields.append_range(fields);
     host().trace().log(level, "discovery manager " + m_context.managerName, message, std::move(allFields));
 }
 

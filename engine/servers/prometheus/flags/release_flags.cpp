@@ -91,7 +91,7 @@ Status checkAcceptedMessages(const std::vector<std::string>& messages)
 {
     const Options defaults(newestRelease());
     for (auto message = messages.begin(); message != messages.end(); ++message) {
-        if (std::ranges::find(defaults.acceptedMessages, *message) == defaults.acceptedMessages.end())
+        if (!std::ranges::contains(defaults.acceptedMessages, *message))
             return fail(ErrorKind::InvalidInput,
                 "unknown remote write protobuf message " + *message +
                     ", supported: " + joined(defaults.acceptedMessages));

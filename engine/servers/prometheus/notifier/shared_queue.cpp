@@ -168,8 +168,8 @@ void SharedQueue::onPostFinished(std::size_t blockIndex, const std::string& url,
 void SharedQueue::finishBatch()
 {
     const std::vector<bool>& accepted = m_batch->acceptedByBlock;
-    const bool isLostToAll = std::ranges::find(accepted, true) == accepted.end();
-    const bool isLostToSome = std::ranges::find(accepted, false) != accepted.end();
+    const bool isLostToAll = !std::ranges::contains(accepted, true);
+    const bool isLostToSome = std::ranges::contains(accepted, false);
     if (m_traits.countsDropsByBlock ? isLostToSome : isLostToAll)
         m_metrics.droppedCounter().add(static_cast<double>(m_batch->alerts.size()));
     if (isLostToAll && !m_blocks.empty())

@@ -39,7 +39,7 @@ Result<std::optional<AlertmanagerTarget>> makeTarget(
     const std::string_view finalAddress = labels.get("__address__");
     if (finalAddress.empty())
         return fail(ErrorKind::InvalidInput, "no address");
-    if (finalAddress.find('/') != std::string_view::npos)
+    if (finalAddress.contains('/'))
         return fail(ErrorKind::InvalidInput, goQuote(finalAddress) + " is not a valid hostname");
     return makeTargetUrl(
         "POST", labels.get("__scheme__"), finalAddress, std::string(labels.get("__alerts_path__")), {});

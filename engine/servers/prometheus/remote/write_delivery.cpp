@@ -5,6 +5,7 @@
 #include "base/text.h"
 
 #include <algorithm>
+#include <ranges>
 
 namespace halab::prometheus {
 
@@ -68,7 +69,7 @@ std::int64_t writtenCountHeader(const http::Response& response, const char* item
 void WriteRoute::log(std::string_view level, std::string_view message, Fields fields) const
 {
     Fields allFields{{"remote_name", name}, {"url", redactedUrl}};
-    allFields.insert(allFields.end(), std::make_move_iterator(fields.begin()), std::make_move_iterator(fields.end()));
+    allFields.append_range(std::views::as_rvalue(fields));
     services.host.trace().log(level, "remote", message, std::move(allFields));
 }
 

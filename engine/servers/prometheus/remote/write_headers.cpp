@@ -61,7 +61,7 @@ Result<WriteProtocol> detectWriteProtocol(const http::Request& request, const Op
     const auto name =
         contentType.empty() ? Result<std::string>(std::string(messageNameV1)) : parseProtoMessageName(contentType);
     HALAB_TRY(name);
-    if (std::ranges::find(options.acceptedMessages, *name) == options.acceptedMessages.end())
+    if (!std::ranges::contains(options.acceptedMessages, *name))
         return std::unexpected(
             unsupportedMediaError(*name + " protobuf message is not accepted by this server; accepted [" +
                 joined(options.acceptedMessages, " ") + "]"));

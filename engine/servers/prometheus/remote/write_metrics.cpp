@@ -100,7 +100,7 @@ WriteMetrics::~WriteMetrics()
 exposition::Scalar& WriteMetrics::walWatcherMetric(bool isCounter, std::string_view name, std::string_view help)
 {
     const std::pair series("prometheus_wal_watcher_" + std::string(name), exposition::LabelValues{m_labels.front()});
-    if (std::ranges::find(m_registeredSeries, series) == m_registeredSeries.end())
+    if (!std::ranges::contains(m_registeredSeries, series))
         m_registeredSeries.push_back(series);
     return isCounter ? m_registry.counter(series.first, help, {"consumer"}, series.second)
                      : m_registry.gauge(series.first, help, {"consumer"}, series.second);
@@ -122,8 +122,7 @@ void WriteMetrics::countWalRecord(tsdb::wal::RecordType type, tsdb::wal::Segment
     const char* const name = "prometheus_wal_watcher_records_read_total";
     m_registry.counter(name, "Number of records read by the WAL watcher from the WAL.", {"consumer", "type"}, values)
         .add();
-    if (std::pair series(std::string(name), values);
-        std::ranges::find(m_registeredSeries, series) == m_registeredSeries.end())
+    if (std::pair series(std::string(name), values); !std::ranges::contains(m_registeredSeries, series))
         m_registeredSeries.push_back(std::move(series));
 }
 
@@ -210,7 +209,7 @@ void WriteMetrics::countDropped(WriteDropReason reason, const OutgoingCount& cou
             (hasReasonLabel ? ", due to being too old" : "") +
             " or unintentionally because of an unknown reference ID.";
         m_registry.counter(name, help, names, values).add(static_cast<double>(number));
-        if (std::pair series(name, values); std::ranges::find(m_registeredSeries, series) == m_registeredSeries.end())
+        if (std::pair series(name, values); !std::ranges::contains(m_registeredSeries, series))
             m_registeredSeries.push_back(std::move(series));
     }
 }

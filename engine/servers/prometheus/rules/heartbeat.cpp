@@ -133,14 +133,13 @@ bool isHeartbeat(const promql::Expr* expr, const TargetLabelSource& targets)
 
 bool hasHeartbeatName(std::string_view alertName)
 {
-    return std::ranges::find(heartbeatNames, normalizeAlertName(alertName)) != heartbeatNames.end();
+    return std::ranges::contains(heartbeatNames, normalizeAlertName(alertName));
 }
 
 bool mentionsHeartbeat(std::string_view text)
 {
-    return std::ranges::any_of(heartbeatNames, [normalized = normalizeAlertName(text)](std::string_view name) {
-        return normalized.find(name) != std::string::npos;
-    });
+    return std::ranges::any_of(heartbeatNames,
+        [normalized = normalizeAlertName(text)](std::string_view name) { return normalized.contains(name); });
 }
 
 } // namespace halab::prometheus

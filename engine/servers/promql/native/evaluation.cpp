@@ -223,7 +223,7 @@ std::optional<Result<Block>> aggregate(const AggregationContext& context, Block&
         return out;
     }
     const std::array typeAgnostic{Token::Count, Token::Group, Token::CountValues, Token::Limitk, Token::LimitRatio};
-    if (std::ranges::find(typeAgnostic, op) == typeAgnostic.end())
+    if (!std::ranges::contains(typeAgnostic, op))
         eraseHistograms(block);
     return std::nullopt;
 }
@@ -271,7 +271,7 @@ bool callRangeFunction(const Function& function, const Window& window, double& r
     // These functions treat histograms like floats. All others ignore histograms.
     const std::array<std::string_view, 5> typeAgnostic{
         "absent_over_time", "count_over_time", "first_over_time", "last_over_time", "present_over_time"};
-    if (std::ranges::find(typeAgnostic, name) != typeAgnostic.end())
+    if (std::ranges::contains(typeAgnostic, name))
         return function.body.window(window, result);
     std::vector<model::Sample> floats;
     std::ranges::copy_if(
@@ -287,7 +287,7 @@ Block consumeHistogramArguments(const BlockCall& call)
     const std::array<std::string_view, 6> typeAgnostic{
         "absent", "label_join", "label_replace", "sort_by_label", "sort_by_label_desc", "timestamp"};
     Block out;
-    if (std::ranges::find(typeAgnostic, name) != typeAgnostic.end())
+    if (std::ranges::contains(typeAgnostic, name))
         return out;
     for (std::size_t i = 0; i < call.arguments.size(); ++i) {
         Block& argument = call.vector(i);

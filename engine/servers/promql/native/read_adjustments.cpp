@@ -25,9 +25,9 @@ RequiredData requiredDataOf(const Expr& expr)
     static constexpr std::array<std::string_view, 2> bucketFunctions{"histogram_fraction", "histogram_quantile"};
     const auto* call = expr.as<Call>();
     const auto name = call == nullptr ? std::string_view() : std::string_view(call->function->name);
-    return std::ranges::find(statsFunctions, name) != statsFunctions.end()  ? RequiredData::CountAndSum
-        : std::ranges::find(bucketFunctions, name) != bucketFunctions.end() ? RequiredData::Buckets
-                                                                            : RequiredData::Unknown;
+    return std::ranges::contains(statsFunctions, name) ? RequiredData::CountAndSum
+        : std::ranges::contains(bucketFunctions, name) ? RequiredData::Buckets
+                                                       : RequiredData::Unknown;
 }
 
 FloatHistogram withoutBuckets(const FloatHistogram& histogram)

@@ -33,8 +33,8 @@ std::vector<std::string_view> sortUniqueStrings(const std::vector<std::string_vi
     keyed.reserve(texts.size());
     for (const auto text : texts)
         keyed.emplace_back(sortKeyAt(text, commonPrefix.size()), text);
-    std::sort(keyed.begin(), keyed.end());
-    keyed.erase(std::unique(keyed.begin(), keyed.end()), keyed.end());
+    std::ranges::sort(keyed);
+    keyed.erase(std::ranges::unique(keyed).begin(), keyed.end());
     std::vector<std::string_view> out;
     out.reserve(keyed.size());
     for (const auto& [key, text] : keyed)

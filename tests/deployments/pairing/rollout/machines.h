@@ -65,7 +65,7 @@ public:
         for (const auto& entry : std::filesystem::recursive_directory_iterator(start)) {
             const std::string path = entry.path().string().substr(start.size());
             struct stat status { };
-            if (!entry.is_regular_file() || path.find("/.halab-backup/") != std::string::npos ||
+            if (!entry.is_regular_file() || path.contains("/.halab-backup/") ||
                 (path.starts_with("/.state/") && !path.starts_with("/.state/running/")) ||
                 ::stat(entry.path().c_str(), &status) != 0)
                 continue;

@@ -27,7 +27,7 @@ std::string findChangedPaths(const MockMachines::Snapshot& before, const MockMac
 
 MockMachines::Snapshot selectPrivateFiles(MockMachines::Snapshot files)
 {
-    std::erase_if(files, [](const auto& file) { return file.second.find(privateMark) == std::string::npos; });
+    std::erase_if(files, [](const auto& file) { return !file.second.contains(privateMark); });
     return files;
 }
 
@@ -157,7 +157,7 @@ private Q_SLOTS:
             if (!paired.contains(path) || paired.at(path) != text)
                 first[path] = text;
         if (hasTwoMachines) {
-            QVERIFY(runScript("compare").find("rules/new.yml") != std::string::npos);
+            QVERIFY(runScript("compare").contains("rules/new.yml"));
             m_machines->write(
                 "second", "/.state/secret", m_machines->root() + m_stack.configurationOnSecond + "/secrets/pager");
             QCOMPARE(runScript("sync"), "");
@@ -198,7 +198,7 @@ private Q_SLOTS:
         m_machines->write("second", isData ? path + "/lock" : path, "somebody else's");
         const auto before = m_machines->snapshot("second");
         const std::string failure = runSteps(changeFiles(false));
-        QVERIFY2(failure.find(path + "\nNothing was copied") != std::string::npos, failure.c_str());
+        QVERIFY2(failure.contains(path + "\nNothing was copied"), failure.c_str());
         QCOMPARE(findChangedPaths(m_machines->snapshot("second"), before), "");
 
         QCOMPARE(runScript("start --replace"), "");

@@ -169,7 +169,7 @@ class BuiltPairsTest : public QObject {
     bool hasFinding(const std::string& rule) const
     {
         const auto allFindings = findings();
-        return std::ranges::find(allFindings, rule, &halab::lab::LintFinding::rule) != allFindings.end();
+        return std::ranges::contains(allFindings, rule, &halab::lab::LintFinding::rule);
     }
 
 private Q_SLOTS:
@@ -255,7 +255,7 @@ private Q_SLOTS:
         m_session->world().runUntil([] { return false; }, 10s);
         const auto* judge = m_session->runner().judge("c3");
         QVERIFY(judge->verdict() != ExerciseVerdict::Pass);
-        QVERIFY2(judge->text().find("not all changes are in use") != std::string::npos, judge->text().c_str());
+        QVERIFY2(judge->text().contains("not all changes are in use"), judge->text().c_str());
     }
 
     /// Verifies that the exercise step "trial" can be repeated after failing. Once the lint step has passed, removes
@@ -276,8 +276,7 @@ private Q_SLOTS:
         const auto rounds = m_session->runner().view().steps[3].rounds;
         QCOMPARE(rounds[0].verdict, ExerciseVerdict::Fail);
         QCOMPARE(rounds[0].notificationCount, 0);
-        QVERIFY2(
-            rounds[0].text.find("after the linter had found nothing") != std::string::npos, rounds[0].text.c_str());
+        QVERIFY2(rounds[0].text.contains("after the linter had found nothing"), rounds[0].text.c_str());
         QCOMPARE(rounds[1].verdict, ExerciseVerdict::Pass);
         QCOMPARE(currentStepId(), std::string("trial"));
         applySolution(referenceSolution());

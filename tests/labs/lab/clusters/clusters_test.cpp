@@ -138,7 +138,7 @@ private Q_SLOTS:
         QVERIFY(!test::lab::act(*session, "start", "alertmanager-3"));
         QVERIFY(runUntil([&] { return memberCount("alertmanager-1") == 2; }));
         for (const auto& [path, text] : session->asLabFiles())
-            QVERIFY2(text.find("alertmanager-3") == std::string::npos, path.c_str());
+            QVERIFY2(!text.contains("alertmanager-3"), path.c_str());
         QVERIFY(session->redesign({.verb = DesignEdit::restore, .name = "alertmanager-3"}, Actor::Student));
         QCOMPARE(session->asLabFiles(), before);
         QVERIFY(runUntil([&] { return memberCount("alertmanager-1") == 3; }));
@@ -190,7 +190,7 @@ private Q_SLOTS:
         const auto added = (*session)->redesign(
             {.verb = DesignEdit::addLinkedNode, .name = std::string(kindOf(NodeKind::Receiver).keyword)},
             Actor::Student);
-        QVERIFY(!added && added.error().message.find("exercise") != std::string::npos);
+        QVERIFY(!added && added.error().message.contains("exercise"));
         QVERIFY(!(*session)->redesign({.verb = DesignEdit::remove, .name = "hook"}, Actor::Student));
     }
 

@@ -174,7 +174,7 @@ private Q_SLOTS:
         QVERIFY(form.firstProblem());
         QCOMPARE(form.firstProblem()->key, field.toStdString());
         const auto result = applyDesignEdit(design, change);
-        QVERIFY(!result && result.error().message.find("SECRET") == std::string::npos);
+        QVERIFY(!result && !result.error().message.contains("SECRET"));
     }
 
     void writesValuesAsEntered_data()
@@ -244,7 +244,7 @@ private Q_SLOTS:
         for (const NodeSpec& node : design.nodes)
             texts += joined(node.arguments, "\n") + "\n" +
                 joined(node.files, "", [](const auto& file) { return file.second; });
-        QVERIFY2(texts.find(expected.toStdString()) != std::string::npos, texts.c_str());
+        QVERIFY2(texts.contains(expected.toStdString()), texts.c_str());
         for (const auto& [key, value] : readForm(design, {partOfEdit(change)->kind, *name}).values())
             if (change.values.contains(key))
                 QCOMPARE(value, change.values.at(key));
@@ -346,12 +346,10 @@ private Q_SLOTS:
         replaceAll(routes, "- receiver: on-call\n", "- receiver: on-call\n    group_wait: 7s\n");
         QVERIFY(applyDesignEdit(design, test::parseFormEdit("targets node;path=/m")));
         QVERIFY(applyDesignEdit(design, test::parseFormEdit("receiver on-call;routing=as-well")));
-        QVERIFY(
-            test::mainConfigOf(design, "prometheus-2").find("node # ours\n  sample_limit: 7\n") != std::string::npos);
+        QVERIFY(test::mainConfigOf(design, "prometheus-2").contains("node # ours\n  sample_limit: 7\n"));
         for (const char* server : {"prometheus-1", "prometheus-2"})
-            QVERIFY(test::mainConfigOf(design, server).find("metrics_path: /m\n") != std::string::npos);
-        QVERIFY2(test::mainConfigOf(design, "alertmanager-1").find("group_wait: 7s\n    continue: true") !=
-                std::string::npos,
+            QVERIFY(test::mainConfigOf(design, server).contains("metrics_path: /m\n"));
+        QVERIFY2(test::mainConfigOf(design, "alertmanager-1").contains("group_wait: 7s\n    continue: true"),
             test::mainConfigOf(design, "alertmanager-1").c_str());
 
         auto only = test::parseFormEdit("server prometheus-1;scrape_interval=15s");
@@ -388,7 +386,7 @@ private Q_SLOTS:
         QVERIFY2(added, added ? "" : added.error().message.c_str());
         const auto message = simulateTestAlert(design, "it");
         QVERIFY2(message, message ? "" : message.error().message.c_str());
-        QVERIFY2(message->find("After 30 s") == 0 && message->find("TestAlert") != std::string::npos, message->c_str());
+        QVERIFY2(message->find("After 30 s") == 0 && message->contains("TestAlert"), message->c_str());
     }
 
     void newReceiverHasUsefulDefaults()
@@ -396,9 +394,8 @@ private Q_SLOTS:
         auto design = test::makeCompanyDesign();
         const auto page = simulateTestAlert(design, "on-call").value(),
                    chat = simulateTestAlert(design, "team").value();
-        QVERIFY2(page.find(R"("severity":"critical")") != std::string::npos, page.c_str());
-        QVERIFY2(chat.find(R"("text":)") != std::string::npos && chat.find(R"("text":"")") == std::string::npos,
-            chat.c_str());
+        QVERIFY2(page.contains(R"("severity":"critical")"), page.c_str());
+        QVERIFY2(chat.contains(R"("text":)") && !chat.contains(R"("text":"")"), chat.c_str());
         QVERIFY(applyDesignEdit(
             design, test::parseFormEdit("receiver +;name=pager;service=pagerduty;matchers=severity=critical")));
         QVERIFY(convert::describePartEffect(convert::evaluateRouting(design), {PartKind::Rule, "InstanceDown"})
@@ -489,14 +486,13 @@ private Q_SLOTS:
             const auto second = exportTexts(reopened, target);
             std::string all;
             for (const auto& [path, text] : first) {
-                const bool isConfiguration =
-                    !path.ends_with(".md") && !path.ends_with(".sh") && path.find("test") == std::string::npos;
+                const bool isConfiguration = !path.ends_with(".md") && !path.ends_with(".sh") && !path.contains("test");
                 QVERIFY2(!isConfiguration || (second.contains(path) && second.at(path) == text), path.c_str());
                 all += isConfiguration ? text : "";
             }
             for (const char* value :
                 {"10.0.0.12", "web10.example.org:9100", "repeat_interval: 30m", "#alerts", "ShopDown"})
-                QVERIFY2(all.find(value) != std::string::npos, value);
+                QVERIFY2(all.contains(value), value);
         }
     }
 

@@ -74,8 +74,7 @@ private Q_SLOTS:
                  {{.verb = "remove", .name = "machine-1"}, "nodes run on machine-1"},
                  {{.verb = "add-machine", .to = "moon"}, "no zone “moon”"}, {{.verb = "paint"}, "no change"}}) {
             const auto result = session.redesign(change, Actor::Student);
-            QVERIFY2(
-                !result && valueOrError(result).find(expectedError) != std::string::npos, valueOrError(result).c_str());
+            QVERIFY2(!result && valueOrError(result).contains(expectedError), valueOrError(result).c_str());
         }
         QCOMPARE(session.asLabFiles(), files);
         const auto added = session.redesign(
@@ -104,7 +103,7 @@ private Q_SLOTS:
         cluster.runFor(70s);
         QCOMPARE(cluster.count(kind::targetUp, {{"node", "eye"}, {"to", "horn"}}), 1);
         QVERIFY(cluster.session().exercise().node("horn")->hasVolume);
-        QVERIFY(cluster.session().asLabFiles().at("lab.yaml").find("machines:") == std::string::npos);
+        QVERIFY(!cluster.session().asLabFiles().at("lab.yaml").contains("machines:"));
     }
 
     void rejectsMovingNodeReachedViaLocalhost()
@@ -157,7 +156,7 @@ private Q_SLOTS:
         node.files["/a.yml"] =
             "route:\n  receiver: a\n  routes: [{receiver: a, continue: true}]\nreceivers: [{name: a}]\n";
         const auto result = addReceiverRoute(node, receiver);
-        QVERIFY(!result && result.error().message.find("by hand") != std::string::npos);
+        QVERIFY(!result && result.error().message.contains("by hand"));
     }
 
     void replaysDesignChangeFromJournal()
@@ -202,7 +201,7 @@ private Q_SLOTS:
                          [](const yaml::Node& route) { return route.find("receiver")->scalar; }),
                 testCase.expectedReceivers);
             QVERIFY(removeReceiverRoute(node, "extra"));
-            QVERIFY2((text.find("extra") == std::string::npos) == testCase.canRemoveRoute, text.c_str());
+            QVERIFY2((!text.contains("extra")) == testCase.canRemoveRoute, text.c_str());
         }
     }
 };

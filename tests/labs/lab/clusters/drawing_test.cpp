@@ -210,7 +210,7 @@ private Q_SLOTS:
             convert::makeDesignDeployment(session.designState({}).design, session.exercise().folder);
         const auto exported = exports::exportDeployment(deployment, *exports::findExportTarget("compose"), {});
         QVERIFY(exported && std::ranges::any_of(exported->files, [](const exports::ExportedFile& file) {
-            return edit::textOf(file.lines).find("cluster: shop-monitoring\n") != std::string::npos;
+            return edit::textOf(file.lines).contains("cluster: shop-monitoring\n");
         }));
     }
 

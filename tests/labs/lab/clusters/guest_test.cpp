@@ -47,8 +47,7 @@ private Q_SLOTS:
         const bool hasJoined = lab.world().runUntil(
             [&] {
                 snapshot = lab.snapshot();
-                return std::any_of(
-                    snapshot.nodes.begin(), snapshot.nodes.end(), [](const auto& node) { return node.isGuest; });
+                return std::ranges::any_of(snapshot.nodes, [](const auto& node) { return node.isGuest; });
             },
             30s);
         QVERIFY2(hasJoined, gossipAddress.c_str());

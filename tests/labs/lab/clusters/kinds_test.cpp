@@ -17,7 +17,7 @@ namespace {
 /// as a cast, such as "(NodeKind)7".
 template <NodeKind kind> constexpr bool isNamedKind()
 {
-    return std::string_view(__PRETTY_FUNCTION__).find("NodeKind)") == std::string_view::npos;
+    return !std::string_view(__PRETTY_FUNCTION__).contains("NodeKind)");
 }
 
 /// Returns the declared NodeKind enumerators among `numbers`.

@@ -139,7 +139,7 @@ private Q_SLOTS:
                 continue;
             const auto parsed =
                 played::readManifests({{"a", QString(text).insert(key.capturedEnd(1), 'x').toStdString()}});
-            QVERIFY2(!parsed && parsed.error().message.find(key.captured(1).toStdString() + "x\"") != std::string::npos,
+            QVERIFY2(!parsed && parsed.error().message.contains(key.captured(1).toStdString() + "x\""),
                 qPrintable(key.captured(1)));
             QCOMPARE(parsed.error().line, text.left(key.capturedStart()).count('\n') + 1);
             ++keys;
@@ -330,7 +330,7 @@ private Q_SLOTS:
     {
         const auto lab = halab::test::pair::loadFromFiles(
             kubernetesLabFiles(statefulSetYaml().replace("replicas: 2", "replicas: 3")));
-        QVERIFY(!lab && lab.error().message.find("needs a node called “p-2”") != std::string::npos);
+        QVERIFY(!lab && lab.error().message.contains("needs a node called “p-2”"));
     }
 };
 

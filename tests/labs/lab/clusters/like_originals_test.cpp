@@ -85,7 +85,7 @@ public:
             R"("startsAt":")" +
                 formatRfc3339Nano(now) + R"(","endsAt":")" + formatRfc3339Nano(now + 2h) + R"("})");
     }
-    bool hasSilence() { return callSilencesApi("GET", {}).find("createdBy") != std::string::npos; }
+    bool hasSilence() { return callSilencesApi("GET", {}).contains("createdBy"); }
 
     void performOnAllMembers(const std::string& fault)
     {
@@ -232,7 +232,7 @@ private Q_SLOTS:
         for (const auto& lab : halab::lab::listExercises(disk, halab::test::lab::sourceFolder() + "/labs")) {
             QVERIFY2(lab.error.empty(), lab.error.c_str());
             for (const auto* flag : {"--no-data.snapshots-only", "--cluster.thorough-gossip"})
-                QVERIFY2(lab.configuration.find(flag) == std::string::npos, lab.folder.c_str());
+                QVERIFY2(!lab.configuration.contains(flag), lab.folder.c_str());
         }
     }
 

@@ -81,7 +81,7 @@ private Q_SLOTS:
         const auto report = searchWeakSpots(drawPair({"add-node store", "unlink prometheus-1 app scrape"})->session());
         const std::string caveats = joined(describeCaveats(report), " ");
         QVERIFY2(QString::fromStdString(caveats).contains(QRegularExpression("Not tried: the failure of [^.]*store")) &&
-                caveats.find("No Prometheus scrapes") != std::string::npos,
+                caveats.contains("No Prometheus scrapes"),
             caveats.c_str());
     }
 

@@ -161,7 +161,7 @@ private Q_SLOTS:
                 const auto row = "| " + halab::joined(cells) + " | " + std::to_string(minutes) + " |";
                 QVERIFY2(minutes <= minutesPerDay.at(track.id) && minutes * 10 >= minutesPerDay.at(track.id) * 9,
                     row.c_str());
-                QVERIFY2(text.find(row) != std::string::npos, ("docs/course.md does not have: " + row).c_str());
+                QVERIFY2(text.contains(row), ("docs/course.md does not have: " + row).c_str());
             }
         }
         QCOMPARE(labs, labNumbers.size()); // the longest track includes every lab
@@ -278,7 +278,7 @@ private Q_SLOTS:
         QVERIFY(QFile::link("/dev/zero", QString::fromStdString(labs.folder()) + "/course.yaml"));
         const auto course = labs.course();
         QVERIFY(course.error);
-        QVERIFY2(course.error->message.find("is not a text file") != std::string::npos, course.error->message.c_str());
+        QVERIFY2(course.error->message.contains("is not a text file"), course.error->message.c_str());
     }
 
     /// Every built-in lab must belong to a chapter of course.yaml. This also detects a misspelt lab name in that file,
@@ -322,9 +322,9 @@ private Q_SLOTS:
         const auto machine = halab::makeMachineHost();
         const auto lab =
             halab::lab::summarizeExercise(machine->host().disk(), lt::sourceFolder() + "/labs/silence-sync");
-        QVERIFY(lab.says.find("silence") != std::string::npos);
-        QVERIFY(lab.configuration.find("cluster.peer") != std::string::npos);
-        QVERIFY(lab.configuration.find("receivers:") != std::string::npos);
+        QVERIFY(lab.says.contains("silence"));
+        QVERIFY(lab.configuration.contains("cluster.peer"));
+        QVERIFY(lab.configuration.contains("receivers:"));
     }
 
     /// An exercise's summary must count its app nodes as targets. The topology thumbnail on the start page uses these

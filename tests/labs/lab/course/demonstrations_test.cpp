@@ -95,7 +95,7 @@ private Q_SLOTS:
             QVERIFY2(outcome.hasPassed, step.id.c_str());
             const auto duration = solved->world().now() - start;
             halab::test::verifyInFork([&] { verifySpoiltStep(*spoilt, silenceEverything, outcome, duration); });
-            if (step.text.find("webhook") != std::string::npos) // other steps show what an Alertmanager holds back
+            if (step.text.contains("webhook")) // other steps show what an Alertmanager holds back
                 halab::test::verifyInFork([&] { verifySpoiltStep(*spoilt, cutOffWebhook, outcome, duration); });
             if (!spoilt->runner().evidence().events().of(halab::kind::silenceCreated).empty())
                 halab::test::verifyInFork([&] { verifySpoiltStep(*spoilt, expireEverything, outcome, duration); });

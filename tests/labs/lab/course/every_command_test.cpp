@@ -116,8 +116,7 @@ std::string negativeFeedback(const Session& session)
     if (guide.currentStep < 0)
         return {};
     for (const auto& check : guide.steps.at(std::size_t(guide.currentStep)).checks) {
-        if (check.verdict == halab::lab::ExerciseVerdict::Fail ||
-            check.text.find("this step again") != std::string::npos)
+        if (check.verdict == halab::lab::ExerciseVerdict::Fail || check.text.contains("this step again"))
             return check.id + ": " + check.text;
     }
     const auto blamesStudent = [](const auto& obstacle) {

@@ -27,7 +27,7 @@ private Q_SLOTS:
                 continue;
             const auto exercise = halab::lab::loadExercise(disk, lab.folder, "classroom");
             QVERIFY2(exercise, exercise ? "" : exercise.error().toString().c_str());
-            if (std::ranges::count(exercise->runtimes, "loopback") > 0)
+            if (std::ranges::contains(exercise->runtimes, "loopback"))
                 QTest::newRow(name.c_str()) << QString::fromStdString(lab.folder);
         }
     }

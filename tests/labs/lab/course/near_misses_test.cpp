@@ -168,7 +168,7 @@ bool isSilenceStep(const halab::lab::Step& step)
 {
     using enum halab::lab::Action::Kind;
     if (step.challenge)
-        return std::ranges::count(step.challenge->only, halab::lab::Challenge::silence) > 0;
+        return std::ranges::contains(step.challenge->only, halab::lab::Challenge::silence);
     return std::ranges::any_of(step.solve, [](const halab::lab::Action& action) {
         return action.kind == SilenceCreate || action.kind == SilenceExpire || action.kind == SilencesImport;
     });
@@ -319,7 +319,7 @@ private Q_SLOTS:
         for (const auto& step : exercise->steps) {
             for (const auto& check : step.checks) {
                 const auto names = check.predicate->referencedNodes();
-                if (!expectsAbsence(check) || std::ranges::find(names, "webhook") == names.end())
+                if (!expectsAbsence(check) || !std::ranges::contains(names, "webhook"))
                     continue;
                 QVERIFY2(lt::advanceToStep(run, step.id), lt::describe(run).constData());
                 for (const auto& blocker : notificationBlockers) {

@@ -121,7 +121,7 @@ private Q_SLOTS:
         QCOMPARE(describeViews(*session), viewsByLastNode.at(session->exercise().nodes.back().name));
         QVERIFY2(lt::playSolved(*session, 1min), lt::describe(*session).constData());
         const auto guide = session->snapshot().guide;
-        QVERIFY(guide.finishText.find(session->exercise().incident->faults.back().proofCommand) != std::string::npos);
+        QVERIFY(guide.finishText.contains(session->exercise().incident->faults.back().proofCommand));
         QVERIFY(!guide.incident->report->labRepair.isEmpty());
     }
 
@@ -199,8 +199,7 @@ private Q_SLOTS:
         for (const auto* event : {&events.of(halab::kind::nodeStopped).back(),
                  &events.of(halab::kind::nodeStarted).back(), events.last(halab::kind::log, isPager)})
             QVERIFY2(
-                text.find(halab::formatClock(event->at - session->startedAt(), {.decimals = 1})) != std::string::npos,
-                text.c_str());
+                text.contains(halab::formatClock(event->at - session->startedAt(), {.decimals = 1})), text.c_str());
     }
 
     static void debriefComparesBothRepairs()
@@ -244,7 +243,7 @@ private Q_SLOTS:
                 continue;
             const auto text = halab::makeMachineHost()->host().disk().read(
                 lt::sourceFolder() + "/labs/" + cause.exercise + "/lab.yaml");
-            if (!subjects.contains(cause.id) || text.value().find(subjects.at(cause.id)) == std::string::npos)
+            if (!subjects.contains(cause.id) || !text.value().contains(subjects.at(cause.id)))
                 unrelated << cause.id.c_str();
         }
         QCOMPARE(unrelated.join(u' '), "");
@@ -353,8 +352,7 @@ private Q_SLOTS:
             const auto exercise = loadWithCause(lt::with(manualsCause(), piece, replacement));
             QVERIFY2(!exercise, replacement.c_str());
             const auto& error = exercise.error();
-            QVERIFY2(
-                error.file.ends_with("mine.yaml") && error.line > 0 && error.message.find(message) != std::string::npos,
+            QVERIFY2(error.file.ends_with("mine.yaml") && error.line > 0 && error.message.contains(message),
                 error.toString().c_str());
         }
     }

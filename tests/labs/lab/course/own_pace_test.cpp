@@ -64,7 +64,7 @@ private Q_SLOTS:
             if (!runner.dependsOnTime()) // otherwise the lab pauses for the student
                 run->world().runUntil(hasEnded, random.below(10'000) * 1ms);
             using Action = halab::lab::Action;
-            if (std::ranges::count(step->solve, Action::Kind::SilencesImport, &Action::kind) > 0)
+            if (std::ranges::contains(step->solve, Action::Kind::SilencesImport, &Action::kind))
                 QVERIFY(run->solveStep()); // only the lab has the silences of the earlier step
             else if (!hasEnded())
                 (void)lt::performAsStudent(*run, chooseReplica(*run, random));

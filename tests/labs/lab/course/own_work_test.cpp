@@ -119,7 +119,7 @@ class OwnWorkTest : public QObject {
         if (first.run().runner().isFinished())
             return;
         const auto saved = first.leave();
-        QVERIFY(toJson(saved).find("my own work") == std::string::npos);
+        QVERIFY(!toJson(saved).contains("my own work"));
         const Sitting second(lab, saved);
         QCOMPARE(second.filesAndFlags(), first.filesAndFlags());
         QCOMPARE(second.run().runner().currentStep(), first.run().runner().currentStep());
@@ -186,7 +186,7 @@ class OwnWorkTest : public QObject {
         std::optional<Progress> out;
         int number = 0;
         const bool restartsByItself =
-            std::ranges::count(run.exercise().nodes, halab::lab::NodeKind::Kubernetes, &halab::lab::NodeSpec::kind) > 0;
+            std::ranges::contains(run.exercise().nodes, halab::lab::NodeKind::Kubernetes, &halab::lab::NodeSpec::kind);
         for (lt::advanceToStep(run, firstRepair); run.runner().step() != &run.exercise().steps.back();) {
             const auto* step = run.runner().step();
             for (int i = hasRepair(*step) ? 3 : 1; i > 0; --i)

@@ -201,7 +201,7 @@ private Q_SLOTS:
         const lt::StudentRun run(lt::courseLabOptions("tell-every-one"));
         QVERIFY(lt::advanceToStep(*run, "first") && lt::performAsStudent(*run, "{stop: app-2}, {wait: 2s}"));
         const auto guide = run->runner().view();
-        QVERIFY(guide.steps[1].checks[0].text.find("Try this step again") != std::string::npos);
+        QVERIFY(guide.steps[1].checks[0].text.contains("Try this step again"));
         QCOMPARE(guide.obstacles.size(), 1U);
         QVERIFY(guide.obstacles[0].repairAction.empty());
     }

@@ -293,8 +293,8 @@ private Q_SLOTS:
         const auto session = openSession(lt::sourceFolder() + "/labs/" + lab.toStdString());
         QVERIFY(session);
         const auto& steps = session->exercise().steps;
-        const auto stepIt = std::find_if(
-            steps.begin(), steps.end(), [&](const auto& candidate) { return candidate.id == step.toStdString(); });
+        const auto stepIt =
+            std::ranges::find_if(steps, [&](const auto& candidate) { return candidate.id == step.toStdString(); });
         QVERIFY(stepIt != steps.end());
         QVERIFY2(advanceToStepIndex(*session, int(stepIt - steps.begin())), lt::describe(*session).constData());
         const auto error = runScript(*session, commands.toStdString());

@@ -259,7 +259,7 @@ private Q_SLOTS:
             lt::with(lt::smallLab(), "solve: [{stop: {node: hook}}]", "solve: [{stop: {node: spare}}, {wait: 3s}]"));
         lt::StudentRun run(sessionOptions(folder.path()));
         const auto error = run.solve();
-        QVERIFY2(error.find("could not solve") != std::string::npos, error.c_str());
+        QVERIFY2(error.contains("could not solve"), error.c_str());
         QCOMPARE(run.stepIndex(), 0);
         QVERIFY(!run->isSolving());
         QVERIFY(lt::act(*run, "stop", "hook"));

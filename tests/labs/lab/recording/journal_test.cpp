@@ -202,8 +202,7 @@ private Q_SLOTS:
         QVERIFY(lt::act(**run, "stop", "hook"));
         const auto replayed = journal::replay((*run)->journal(), (*run)->position(), {.labFolder = after.path()});
         QVERIFY(!replayed);
-        QVERIFY2(
-            replayed.error().message.find("another version") != std::string::npos, replayed.error().message.c_str());
+        QVERIFY2(replayed.error().message.contains("another version"), replayed.error().message.c_str());
     }
 
     /// An inspector page that stays open fills the journal. It must not grow further, and must not lose an action.

@@ -48,7 +48,7 @@ private Q_SLOTS:
         QVERIFY(halab::forEachGzipLine(
             *bytes, {.textBytesMax = 1 << 30, .lineBytesMax = 1 << 30}, [&](std::string_view line) {
                 for (const auto& privateString : privateStrings) {
-                    if (privateString.size() > 2 && line.find(privateString.toStdString()) != std::string::npos)
+                    if (privateString.size() > 2 && line.contains(privateString.toStdString()))
                         return halab::Status(
                             halab::fail(halab::ErrorKind::InvalidInput, std::string(line.substr(0, 2000))));
                 }

@@ -115,7 +115,7 @@ int TermLabel::codeCharsPerLine() const
 
 void TermLabel::resizeEvent(QResizeEvent* event)
 {
-    if (m_markdown.find('`') != std::string::npos && codeCharsPerLine() != m_codeCharsPerLine)
+    if (m_markdown.contains('`') && codeCharsPerLine() != m_codeCharsPerLine)
         render();
     WrapLabel::resizeEvent(event);
 }

@@ -37,7 +37,7 @@ void applyTrackDay(const QList<TrackInfo::Item>& day, DayPlan& plan)
         plan.remove(plan.next());
     for (const auto& item : day) {
         const bool shouldAdd = item.labId.isEmpty() ? plan.hasNext() && !plan.items().last().isBreak()
-                                                    : std::ranges::count(plan.items(), item.labId, &PlanItem::lab) == 0;
+                                                    : !std::ranges::contains(plan.items(), item.labId, &PlanItem::lab);
         if (shouldAdd)
             plan.add({.lab = item.labId, .minutes = item.minutes});
     }

@@ -94,7 +94,7 @@ void ProgramHosts::addHost(Place& node, const std::vector<HostAlias>& aliases)
     for (const auto& alias : aliases) {
         const bool keepsPort = alias.inside == 0 || alias.inside == alias.port;
         const std::string name = alias.name.substr(0, alias.name.find('@')); // all programs share one hosts file
-        if (keepsPort && !IpAddress::parse(name) && std::ranges::find(entry.names, name) == entry.names.end())
+        if (keepsPort && !IpAddress::parse(name) && !std::ranges::contains(entry.names, name))
             entry.names.push_back(name);
     }
     assignNamespace(node, number, externalAddress);
@@ -160,7 +160,7 @@ std::vector<InstalledProgram> ProgramHosts::find(const std::vector<std::string>&
     std::vector<InstalledProgram> out;
     const auto add = [&](const std::string& name, const QStringList& folders) {
         const auto path = QStandardPaths::findExecutable(QString::fromStdString(name), folders).toStdString();
-        if (!path.empty() && std::ranges::find(out, path, &InstalledProgram::path) == out.end())
+        if (!path.empty() && !std::ranges::contains(out, path, &InstalledProgram::path))
             out.push_back({.path = path, .release = releaseOf(path)});
     };
     for (const auto& folder : m_searchFolders)
@@ -192,7 +192,7 @@ Result<std::unique_ptr<ProgramHandle>> ProgramHosts::run(const std::string& host
         fs::create_directories(disk.root() + folder, ignored);
         request.bindMounts.emplace_back(fs::absolute(socketHost->fileDisk.root() + folder).string(), folder.substr(1));
     }
-    request.arguments.insert(request.arguments.end(), spec.arguments.begin(), spec.arguments.end());
+    request.arguments.append_range(spec.arguments);
     for (const auto& [name, value] : spec.environment)
         request.environment.push_back(std::string(name).append("=").append(value));
     auto process = m_namespaces.run(entry->second.number, request);

@@ -42,7 +42,7 @@ std::set<std::string> listEnvFileWords(const DeploymentInput& input, const std::
             if (!passesFile.matches(line))
                 continue;
             std::ranges::replace_if(
-                line, [](char c) { return std::string_view("'\"=/()\t\r").find(c) != std::string_view::npos; }, ' ');
+                line, [](char c) { return std::string_view("'\"=/()\t\r").contains(c); }, ' ');
             std::ranges::move(splitAt(line, ' '), std::inserter(out, out.end()));
         }
     }

@@ -38,7 +38,7 @@ const yaml::Node* servicesOf(DeploymentInput& input, const std::string& name)
         return nullptr;
     // Check the text before parsing, because most files in a large folder are manifests.
     const std::string& text = file->second;
-    const auto contains = [&](std::string_view part) { return text.find(part) != std::string::npos; };
+    const auto contains = [&](std::string_view part) { return text.contains(part); };
     const bool mayBeFlowStyle =
         (text.starts_with('{') || contains("\n{")) && contains("services") && !contains("apiVersion");
     if (!text.starts_with("services:") && !contains("\nservices:") && !mayBeFlowStyle)
@@ -95,7 +95,7 @@ std::vector<std::string> mainFiles(
     std::vector<std::string> out;
     const auto addIfPresent = [&](std::string_view name) {
         const auto path = resolvePath(folder, name);
-        if (std::ranges::find(names, path) == names.end())
+        if (!std::ranges::contains(names, path))
             return false;
         out.push_back(path);
         return true;
@@ -192,7 +192,7 @@ std::vector<ComposeProject> groupIntoProjects(
     const bool hasMain = !mainProject.files.empty();
     std::vector<ComposeProject> out;
     for (const std::string& name : candidates) {
-        if (std::ranges::find(mainProject.files, name) != mainProject.files.end())
+        if (std::ranges::contains(mainProject.files, name))
             continue;
         const auto& services = *servicesOf(input, name);
         const auto sharesService = [&](const std::string& file) {
@@ -346,7 +346,7 @@ std::vector<ComposeProject> findProjects(DeploymentInput& input)
     const auto starts = names.empty() ? std::vector<StartCommand>() : findStartCommands(input);
     std::vector<ComposeProject> out;
     for (const StartCommand& start : starts) {
-        if (start.files.size() < 2 || std::ranges::find(out, start.files, &ComposeProject::files) != out.end())
+        if (start.files.size() < 2 || std::ranges::contains(out, start.files, &ComposeProject::files))
             continue;
         const std::string folder = folderOf(start.files.front());
         out.push_back({.folder = folder,

@@ -211,7 +211,7 @@ private:
             const std::string address = part("host_ip");
             const std::string hostPort = part("published");
             const std::string protocol = part("protocol");
-            std::string spec = address.find(':') == std::string::npos ? address : "[" + address + "]";
+            std::string spec = !address.contains(':') ? address : "[" + address + "]";
             spec.append(":").append(hostPort).append(":").append(part("target")).append("/");
             spec += protocol.empty() ? "tcp" : protocol;
             addPublishedPort(m_service.publishedPorts,
@@ -305,7 +305,7 @@ private:
         const std::string activeProfiles = "," + chosen->second.value + ",";
         m_service.isDisabledByProfile =
             activeProfiles != ",*," && std::ranges::none_of(serviceProfiles, [&](const SourceValue& profile) {
-                return !profile.known || activeProfiles.find("," + profile.value + ",") != std::string::npos;
+                return !profile.known || activeProfiles.contains("," + profile.value + ",");
             });
     }
 
@@ -320,7 +320,7 @@ private:
 
 std::string ComposeContext::baseFolderOf(const std::string& file) const
 {
-    return folderOf(std::ranges::find(projectFiles, file) != projectFiles.end() ? projectFiles.front() : file);
+    return folderOf(std::ranges::contains(projectFiles, file) ? projectFiles.front() : file);
 }
 
 void readService(

@@ -20,7 +20,7 @@ std::vector<AppliedPath> findAppliedPaths(const DeploymentInput& input)
     std::vector<AppliedPath> out;
     for (const shell::ShellCommand& command : findScriptCommands(input, "kubectl")) {
         const auto has = [&](std::string_view word) {
-            return std::ranges::count(command.words, word, &SourceValue::value) > 0;
+            return std::ranges::contains(command.words, word, &SourceValue::value);
         };
         if (!has("apply") && !has("create") && !has("replace"))
             continue;

@@ -26,8 +26,8 @@ WorkloadBudgets readBudgets(
     WorkloadBudgets found;
     for (const Manifest& manifest : site.cluster.objects) {
         if (manifest.kind != "PodDisruptionBudget" || !mayBeSameNamespace(manifest.nameSpace, pods.nameSpace) ||
-            std::ranges::count(found.budgets, manifest.name, &k8s::PodDisruptionBudget::name) >
-                0) // a copy in another file
+            std::ranges::contains(
+                found.budgets, manifest.name, &k8s::PodDisruptionBudget::name)) // a copy in another file
             continue;
         const auto* spec = memberOf(manifest.root.get(), "spec");
         std::vector<k8s::ManifestError> errors;

@@ -69,7 +69,7 @@ std::string chartFullName(const HelmRelease& release, const std::string& chart)
     std::string nameOverride = memberText(&release.values, "fullnameOverride");
     if (!nameOverride.empty())
         return nameOverride;
-    return release.name.find(chart) != std::string::npos ? release.name : release.name + "-" + chart;
+    return release.name.contains(chart) ? release.name : release.name + "-" + chart;
 }
 
 Node& podSpecOf(Node& spec) { return ensureMember(ensureMember(spec, "template"), "spec"); }

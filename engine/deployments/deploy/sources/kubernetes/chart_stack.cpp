@@ -100,7 +100,7 @@ std::string stackFullName(const HelmRelease& release)
     std::string out = memberText(&release.values, "fullnameOverride");
     const std::string nameOverride = memberText(&release.values, "nameOverride");
     const std::string chart = nameOverride.empty() ? "kube-prometheus-stack" : nameOverride;
-    const bool containsChartName = release.name.find(chart) != std::string::npos;
+    const bool containsChartName = release.name.contains(chart);
     if (out.empty())
         out = containsChartName ? release.name : release.name + "-" + chart;
     out.resize(std::min(out.size(), lengthMax));

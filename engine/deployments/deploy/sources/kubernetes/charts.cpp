@@ -182,7 +182,7 @@ void installSingleChart(HelmRelease release, ManifestCluster& cluster, std::vect
     }
     if (isStack)
         findIgnoredRuleLists(release, ignored);
-    cluster.gaps.insert(cluster.gaps.end(), release.gaps.begin(), release.gaps.end());
+    cluster.gaps.append_range(release.gaps);
     addUnemulatedValueGaps(release, cluster);
     if (isStack)
         installStackChart(release, cluster);
@@ -202,7 +202,7 @@ std::string chartReferenceOf(const DeploymentInput& input, HelmRelease release)
             return {};
         return folder.starts_with('/') ? folder : "./" + folder;
     }
-    if (release.chart.find('/') != std::string::npos)
+    if (release.chart.contains('/'))
         return mentionsServers(fileNameOf(release.chart)) ? release.chart : std::string();
     const std::string chart = chartOfRelease(release);
     return chart.empty() ? chart : "prometheus-community/" + chart;
@@ -234,7 +234,7 @@ bool renderRelease(DeploymentInput& input, const HelmRelease& release, ManifestC
         if (release.subcharts.size() == 1)
             manifest.subchartKey = release.subcharts.front().valuesKey;
     }
-    cluster.gaps.insert(cluster.gaps.end(), release.gaps.begin(), release.gaps.end());
+    cluster.gaps.append_range(release.gaps);
     return true;
 }
 

@@ -106,7 +106,7 @@ bool fitsVolume(const VolumeClaim& claim, const Manifest& volume)
     if (const std::string owner = memberText(memberOf(spec, "claimRef"), "name"); !owner.empty())
         return claim.name.empty() ? owner.ends_with("-" + claim.server->baseName()) : owner == claim.name;
     const auto isOffered = [&](const yaml::Node& mode) {
-        return std::ranges::count(itemsOf(spec, "accessModes"), mode.scalar, &yaml::Node::scalar) > 0;
+        return std::ranges::contains(itemsOf(spec, "accessModes"), mode.scalar, &yaml::Node::scalar);
     };
     const auto size = parseQuantity(memberText(memberAt(claim.spec, "resources.requests"), "storage"));
     return (memberText(spec, "volumeMode") == "Block") == (memberText(claim.spec, "volumeMode") == "Block") &&
@@ -145,7 +145,7 @@ VolumeSupply judgeUnboundClaim(const VolumeClaim& claim, const std::vector<Volum
         if (!other.isBound || other.server == nullptr || other.server->kind != claim.server->kind ||
             other.className() != claim.className())
             continue;
-        if (other.volumeName().empty() || std::ranges::count(volumes, other.volumeName(), &Manifest::name) > 0)
+        if (other.volumeName().empty() || std::ranges::contains(volumes, other.volumeName(), &Manifest::name))
             return VolumeSupply::TooFewVolumes;
         isHandMade = isHandMade || claim.hasDefaultClass();
     }

@@ -112,7 +112,7 @@ bool mayDefineServer(const Manifest& manifest)
     constexpr std::array<std::string_view, 5> serverKinds{
         "Prometheus", "Alertmanager", "HelmRelease", "HelmChart", "Application"};
     const auto* pod = memberAt(manifest.root.get(), manifest.kind == "Pod" ? "spec" : "spec.template.spec");
-    return std::ranges::find(serverKinds, manifest.kind) != serverKinds.end() ||
+    return std::ranges::contains(serverKinds, manifest.kind) ||
         std::ranges::any_of(itemsOf(memberOf(pod, "containers")), [](const auto& container) {
             return detectServerKind(memberText(&container, "image"), {}) != ServerKind::Other;
         });

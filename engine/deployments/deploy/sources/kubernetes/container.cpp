@@ -65,7 +65,7 @@ void addEnvFrom(
 bool isShell(std::string_view program)
 {
     constexpr std::array<std::string_view, 4> shells{"sh", "bash", "ash", "dash"};
-    return std::ranges::find(shells, fileNameOf(program)) != shells.end();
+    return std::ranges::contains(shells, fileNameOf(program));
 }
 
 /// Splits the shell command `script` into words, removes their quotes and appends them to `out`. Skips words that would

@@ -37,8 +37,8 @@ template <class Edit> void editManifest(Manifest& manifest, const Edit& edit)
 
 bool isRemote(std::string_view path)
 {
-    return path.find("://") != std::string_view::npos || path.starts_with("github.com/") || path.starts_with("git@") ||
-        path.find("?ref=") != std::string_view::npos;
+    return path.contains("://") || path.starts_with("github.com/") || path.starts_with("git@") ||
+        path.contains("?ref=");
 }
 
 /// Returns the category of server facts that `manifest` affects, such as rules or networking. These facts become
@@ -132,7 +132,7 @@ private:
         }
         if (depth > kustomizationDepthMax || ++m_appliedCount > kustomizationsMax ||
             cluster.objects.size() > objectsMax) {
-            if (std::ranges::find(cluster.gaps, Gap::Reason::Truncated, &Gap::reason) == cluster.gaps.end())
+            if (!std::ranges::contains(cluster.gaps, Gap::Reason::Truncated, &Gap::reason))
                 cluster.markIncomplete(Gap::Reason::Truncated, {.file = file->second},
                     formatText(
                         I18n::tr(

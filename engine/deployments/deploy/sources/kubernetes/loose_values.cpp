@@ -29,7 +29,7 @@ std::vector<SourceValue> positionalHelmArguments(const shell::ShellCommand& comm
     std::vector<SourceValue> out;
     for (std::size_t i = 1; i < command.words.size(); ++i)
         if (!command.words[i].value.starts_with('-') &&
-            std::ranges::find(optionsWithValue, command.words[i - 1].value) == optionsWithValue.end())
+            !std::ranges::contains(optionsWithValue, command.words[i - 1].value))
             out.push_back(command.words[i]);
     return out;
 }
@@ -122,7 +122,7 @@ void addReleasesOfScripts(DeploymentInput& input, std::vector<HelmRelease>& out)
         setChart(input, release, command.folder, arguments[2]);
         if (const std::string url = lastOptionValue({"--repo"}) + urlByRepository[release.repository]; !url.empty())
             release.repository = url;
-        if (std::ranges::find(command.words, "--reuse-values", &SourceValue::value) != command.words.end())
+        if (std::ranges::contains(command.words, "--reuse-values", &SourceValue::value))
             addLayer(release, documentOf(input, {}), "--reuse-values");
         for (const SourceValue& file : files)
             for (const std::string& name : splitAt(file.value, ','))
@@ -159,14 +159,14 @@ void addReleaseOfHelmfile(
 /// Returns true for a helmfile that only serves to extract CRDs. Only `helm template` has the flag --include-crds.
 bool extractsCrds(const SourceDocument& helmfile)
 {
-    return std::ranges::count(
-               itemsOf(memberAt(helmfile.root.get(), "helmDefaults.args")), "--include-crds", &yaml::Node::scalar) > 0;
+    return std::ranges::contains(
+        itemsOf(memberAt(helmfile.root.get(), "helmDefaults.args")), "--include-crds", &yaml::Node::scalar);
 }
 
 void addReleasesOfHelmfiles(DeploymentInput& input, std::vector<HelmRelease>& out)
 {
     for (const auto& file : input.files)
-        if (file.first.find("helmfile") != std::string::npos)
+        if (file.first.contains("helmfile"))
             for (const SourceDocument& document : documentsOf(input, file.first))
                 for (const auto& item : itemsOf(memberOf(document.root.get(), "releases")))
                     if (!extractsCrds(document))
@@ -237,7 +237,7 @@ HelmRelease releaseOfFile(DeploymentInput& input, const std::string& name)
             out.subcharts, [&](const Subchart& subchart) { return memberOf(root, subchart.valuesKey) != nullptr; }))
         out.subcharts.clear();
     out.chart = out.subcharts.empty() ? detectChart(root) : out.subcharts.front().chart;
-    if (out.chart.empty() && fileNameOf(name).find("values") == std::string_view::npos)
+    if (out.chart.empty() && !fileNameOf(name).contains("values"))
         return {};
     out.location = {.file = name};
     if (const auto chartFile = resolvePath(folderOf(name), "Chart.yaml"); input.files.contains(chartFile))
@@ -314,7 +314,7 @@ void addEditedCharts(DeploymentInput& input, const std::vector<HelmRelease>& ven
     for (const HelmRelease& chart : vendored) {
         const std::string folder = folderOf(chart.location.file);
         const auto overridesChart = [&](const std::string& name) {
-            const bool isInSubfolder = relativeToFolder(folder, name).find('/') != std::string_view::npos;
+            const bool isInSubfolder = relativeToFolder(folder, name).contains('/');
             return !isInSubfolder && input.files.contains(name) && mayHoldValues(input.files.at(name)) &&
                 releaseOfFile(input, name).chart == chart.chart;
         };
@@ -386,7 +386,7 @@ void addReleasesOfCharts(DeploymentInput& input, std::vector<HelmRelease>& out)
     for (const auto& file : input.files) {
         const std::string folder = folderOf(file.first);
         if (fileNameOf(file.first) != "Chart.yaml" || !hasServerTemplates(input, folder) ||
-            isVendoredChart(input, folder) || std::ranges::find(out, file.first, &HelmRelease::chartFile) != out.end())
+            isVendoredChart(input, folder) || std::ranges::contains(out, file.first, &HelmRelease::chartFile))
             continue;
         out.emplace_back().location = {.file = file.first};
         loadLocalChart(input, out.back(), folder);

@@ -92,7 +92,7 @@ bool looksLikeManifest(std::string_view text)
 {
     constexpr auto npos = std::string_view::npos;
     if (text.starts_with('{'))
-        return text.find("\"apiVersion\"") != npos && text.find("\"kind\"") != npos;
+        return text.contains("\"apiVersion\"") && text.contains("\"kind\"");
     return findTopLevelKey(text, "apiVersion:") != npos && findTopLevelKey(text, "kind:") != npos;
 }
 

@@ -30,7 +30,7 @@ struct PortFilter {
 /// Returns true for a standard NetworkPolicy, as opposed to Calico's kind of the same name.
 bool isStandardNetworkPolicy(const Manifest& manifest)
 {
-    return manifest.kind == "NetworkPolicy" && manifest.group.find("calico") == std::string::npos;
+    return manifest.kind == "NetworkPolicy" && !manifest.group.contains("calico");
 }
 
 /// Returns the NetworkPolicies in their most permissive interpretation. For some `from` or `to` entries, such as an

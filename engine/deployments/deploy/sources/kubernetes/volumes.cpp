@@ -18,7 +18,7 @@ bool suggestsNetworkFileSystem(std::string_view text)
     constexpr std::array<std::string_view, 4> words{"nfs", "efs", "azurefile", "filestore"};
     while (!text.empty()) {
         const auto word = text.substr(0, text.find_first_of("-_./"));
-        if (std::ranges::find(words, word) != words.end())
+        if (std::ranges::contains(words, word))
             return true;
         text.remove_prefix(std::min(text.size(), word.size() + 1));
     }

@@ -189,7 +189,7 @@ void addUnmodelledFieldGaps(
     for (const auto& gaps : {fields::workloadSpec().findGaps(workload, file), fields::podSpec().findGaps(&pod, file),
              fields::serverContainer().findGaps(&container, file), findStrayProbes(container, file, server),
              findSelectorMismatch(manifest), findUnverifiableUser(&pod, &container, server.image, file)})
-        server.gaps.insert(server.gaps.end(), gaps.begin(), gaps.end());
+        server.gaps.append_range(gaps);
 }
 
 DeployedServer makePodServer(const ClusterContext& site, const Manifest& manifest, const yaml::Node& pod,
@@ -283,7 +283,7 @@ void addPods(ClusterContext& site, const Manifest& manifest, const yaml::Node& p
             identity.index ? statefulPodLabels(identity.name, *identity.index) : std::map<std::string, std::string>());
         identity.labels.insert(ownLabels.begin(), ownLabels.end());
         DeployedServer server = makePodServer(site, manifest, pod, container, identity, volumes);
-        server.gaps.insert(server.gaps.end(), count.gaps.begin(), count.gaps.end());
+        server.gaps.append_range(count.gaps);
         server.names = podDnsNames(site, manifest, &pod, identity);
         server.syntax = syntaxOf(manifest);
         server.subchartKey = manifest.subchartKey;
@@ -358,7 +358,7 @@ SourceLocation nameLocation(const Manifest& manifest)
 void addWorkload(ClusterContext& site, const Manifest& manifest)
 {
     constexpr std::array<std::string_view, 4> kinds{"Deployment", "StatefulSet", "DaemonSet", "Pod"};
-    if (std::ranges::find(kinds, manifest.kind) == kinds.end())
+    if (!std::ranges::contains(kinds, manifest.kind))
         return;
     const bool isPod = manifest.kind == "Pod";
     const auto* pod = memberAt(manifest.root.get(), isPod ? "spec" : "spec.template.spec");

@@ -50,7 +50,7 @@ private:
     char takeOneOf(std::string_view characters)
     {
         skipSpaces();
-        if (m_remaining.empty() || characters.find(m_remaining.front()) == std::string_view::npos)
+        if (m_remaining.empty() || !characters.contains(m_remaining.front()))
             return '\0';
         const char c = m_remaining.front();
         m_remaining.remove_prefix(1);

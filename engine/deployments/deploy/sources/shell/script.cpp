@@ -82,7 +82,7 @@ private:
             return defineFunction(i, tokenAt(i + 2).isOperator("(") ? i + 4 : i + 2, tokenAt(i + 1).text, end);
         constexpr std::array<std::string_view, 9> skippedKeywords{
             "!", "{", "}", "do", "done", "then", "else", "fi", "time"};
-        if (std::ranges::find(skippedKeywords, first.text) != skippedKeywords.end())
+        if (std::ranges::contains(skippedKeywords, first.text))
             return i + 1;
         const auto last = endOfCommand(i, end);
         runSimpleCommand({.begin = i, .end = last});
@@ -104,7 +104,7 @@ private:
         bool isCommandStart = true; // keywords only count at the start of a command
         for (; i < end; ++i) {
             const ShellToken& token = m_tokens[i];
-            if (isCommandStart && std::ranges::find(opening, token.text) != opening.end())
+            if (isCommandStart && std::ranges::contains(opening, token.text))
                 ++open;
             if (isCommandStart && token.text == close && --open <= 0)
                 return i;
@@ -138,7 +138,7 @@ private:
         bool sleeps = false;
         for (std::size_t i = body.begin; i < body.end; ++i) {
             const std::string& text = m_tokens[i].text;
-            if (text.find("$" + name) != std::string::npos || text.find("${" + name) != std::string::npos)
+            if (text.contains("$" + name) || text.contains("${" + name))
                 return false;
             sleeps = sleeps || m_tokens[i].isWord("sleep");
         }

@@ -16,7 +16,7 @@ namespace {
 bool isShellInvocation(const std::vector<SourceValue>& command)
 {
     static constexpr std::array<std::string_view, 4> shells{"sh", "bash", "ash", "dash"};
-    return command.size() > 2 && std::ranges::find(shells, fileNameOf(command[0].value)) != shells.end() &&
+    return command.size() > 2 && std::ranges::contains(shells, fileNameOf(command[0].value)) &&
         command[1].value.starts_with('-') && command[1].value.ends_with('c');
 }
 

@@ -88,7 +88,7 @@ private:
             skipRedirection();
         } else if (c == '(' && m_isInWord && m_word.text.ends_with('=')) {
             appendToWord(bracketSize(m_offset)); // an array
-        } else if (std::string_view(";&|()").find(c) != std::string_view::npos) {
+        } else if (std::string_view(";&|()").contains(c)) {
             endWord();
             const bool isDouble = c == next && c != '(' && c != ')';
             addOperator(m_script.substr(m_offset, isDouble ? 2 : 1));
@@ -145,7 +145,7 @@ private:
         endWord();
         const bool isHereDocument =
             m_script.substr(m_offset).starts_with("<<") && !m_script.substr(m_offset).starts_with("<<<");
-        while (std::string_view("<>&|-").find(charAt(m_offset)) != std::string_view::npos && charAt(m_offset) != '\0')
+        while (std::string_view("<>&|-").contains(charAt(m_offset)) && charAt(m_offset) != '\0')
             advance(1);
         if (!isHereDocument) {
             m_isTargetNext = true;

@@ -94,7 +94,7 @@ private:
             const char c = text.front();
             std::size_t size = 1;
             if (c == '\\' && text.size() > 1) {
-                const bool isEscape = !isQuoted || std::string_view("$`\"\\").find(text[1]) != std::string_view::npos;
+                const bool isEscape = !isQuoted || std::string_view("$`\"\\").contains(text[1]);
                 appendToWord(isEscape ? text.substr(1, 1) : text.substr(0, 2));
                 size = 2;
             } else if (c == '\'' && !isQuoted) {
@@ -170,7 +170,7 @@ private:
 
     static std::string_view leadingVariableName(std::string_view text)
     {
-        if (!text.empty() && (std::string_view("@*#?!-").find(text.front()) != std::string_view::npos))
+        if (!text.empty() && (std::string_view("@*#?!-").contains(text.front())))
             return text.substr(0, 1);
         if (!text.empty() && text.front() >= '0' && text.front() <= '9')
             return text.substr(0, 1);
@@ -218,8 +218,7 @@ private:
         rest.remove_prefix(treatsEmptyAsUnset ? 1 : 0);
         const char modifier = rest.empty() ? '\0' : rest.front();
         const bool isSet = values && !(treatsEmptyAsUnset && isEmpty);
-        if (std::string_view("-=?+").find(modifier) == std::string_view::npos || name.empty() ||
-            m_depth >= expansionDepthMax)
+        if (!std::string_view("-=?+").contains(modifier) || name.empty() || m_depth >= expansionDepthMax)
             addUnknown(name); // unsupported: substring, replacement or length
         else if (modifier == '+' ? isSet : !isSet && modifier != '?')
             addValues(WordExpander(m_location, m_state, m_depth + 1).expand(rest.substr(1)), isQuoted);
@@ -240,7 +239,7 @@ private:
     /// Expands a command substitution. Supports `pwd`, the `dirname $0` idioms and `seq`; any other output is unknown.
     void expandCommandSubstitution(std::string_view command, bool isQuoted)
     {
-        const auto has = [&](std::string_view part) { return command.find(part) != std::string_view::npos; };
+        const auto has = [&](std::string_view part) { return command.contains(part); };
         if (command == "pwd" || (has("dirname") && (has("$0") || has("BASH_SOURCE")))) {
             std::string folder = addDirectoryMarker(command == "pwd" ? m_state.folder : m_state.scriptFolder);
             for (auto up = command.find("/.."); up != std::string_view::npos; up = command.find("/..", up + 1))
@@ -297,7 +296,7 @@ std::vector<std::string> expandBraces(const std::string& word)
         const auto last = evaluateArithmetic(inside.substr(dots + 2), {});
         for (long long n = first.value_or(1); first && last && n <= *last && out.size() < wordsMax; ++n)
             add(std::to_string(n));
-    } else if (inside.find(',') != std::string::npos && inside.find('$') == std::string::npos) {
+    } else if (inside.contains(',') && !inside.contains('$')) {
         for (const std::string& part : splitAt(inside, ','))
             add(part);
     }
@@ -347,7 +346,7 @@ std::vector<SourceValue> splitWords(const SourceValue& text)
             add(std::string_view(text.value).substr(i, 1));
     }
     for (SourceValue& word : out)
-        word.known = text.known || word.value.find("${") == std::string::npos;
+        word.known = text.known || !word.value.contains("${");
     return out;
 }
 

@@ -281,7 +281,7 @@ std::vector<Quadlets> readQuadlets(DeploymentInput& input)
     }
     for (const auto& [name, text] : input.files) {
         const auto found = byMachine.find(machineRootOf(folderOf(name)));
-        if (!name.ends_with(".network") || text.find("[Network]") == std::string::npos)
+        if (!name.ends_with(".network") || !text.contains("[Network]"))
             continue;
         const UnitFile file(input, name);
         const std::string driver = file.valueOr("Network", "Driver", "bridge");

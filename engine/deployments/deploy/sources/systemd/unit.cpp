@@ -178,7 +178,7 @@ std::vector<SourceValue> expandExecLine(
             word.value.starts_with('$') && !word.value.starts_with("${") && !word.value.starts_with("$$");
         const auto found = isBareVariable ? environment.find(word.value.substr(1)) : environment.end();
         if (found != environment.end())
-            out.insert(out.end(), found->second.words.begin(), found->second.words.end());
+            out.append_range(found->second.words);
         else if (!isBareVariable || !isEnvironmentComplete)
             out.push_back(interpolateVariables(word.value, word.location, variables));
     }

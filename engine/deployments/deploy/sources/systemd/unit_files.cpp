@@ -54,7 +54,7 @@ std::map<UnitKey, UnitFiles> findUnits(const DeploymentInput& input)
     for (const auto& [name, text] : input.files) {
         const auto fileName = fileNameOf(name);
         const auto folder = folderOf(name);
-        if (fileName.ends_with(".service") && text.find("ExecStart") != std::string::npos) {
+        if (fileName.ends_with(".service") && text.contains("ExecStart")) {
             auto& unit = out[keyOf(name, fileName.substr(0, fileName.size() - 8))].unitFile;
             unit = unit.empty() ? name : unit; // /etc sorts first and overrides /usr/lib
         } else if (fileName.ends_with(".conf") && folder.ends_with(".service.d")) {

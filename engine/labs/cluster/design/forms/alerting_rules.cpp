@@ -51,7 +51,7 @@ std::vector<DesignedRule> listAlertingRules(const std::vector<NodeSpec>& nodes)
             continue;
         previous = &node;
         for (DesignedRule& rule : listAlertingRules(node))
-            if (std::ranges::count(out, rule.name, &DesignedRule::name) == 0)
+            if (!std::ranges::contains(out, rule.name, &DesignedRule::name))
                 out.push_back(std::move(rule));
     }
     return out;

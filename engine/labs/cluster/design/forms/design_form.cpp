@@ -104,12 +104,12 @@ void removeReplacedNodes(const std::vector<NodeSpec>& before, std::vector<NodeSp
 {
     const NodeKind kind = part == PartKind::Targets ? NodeKind::Target : NodeKind::Receiver;
     if ((part != PartKind::Targets && part != PartKind::Receiver) ||
-        std::ranges::count(nodes, kind, &NodeSpec::kind) == 0)
+        !std::ranges::contains(nodes, kind, &NodeSpec::kind))
         return;
     const auto oldLinks = listDesignLinks(before), links = listDesignLinks(nodes);
     std::erase_if(nodes, [&](const NodeSpec& node) {
-        return node.kind == kind && std::ranges::count(oldLinks, node.name, &DesignLink::to) > 0 &&
-            std::ranges::count(links, node.name, &DesignLink::to) == 0;
+        return node.kind == kind && std::ranges::contains(oldLinks, node.name, &DesignLink::to) &&
+            !std::ranges::contains(links, node.name, &DesignLink::to);
     });
 }
 
@@ -190,7 +190,7 @@ DesignForm readForm(
     for (FormField& field : out.fields) {
         field.value = formValue(values, field.key);
         if (field.input == FormField::Input::Choice &&
-            std::ranges::count(field.choices, field.value, &FormField::Choice::value) == 0)
+            !std::ranges::contains(field.choices, field.value, &FormField::Choice::value))
             field.problem = I18n::tr("Choose an entry of the list.");
         else if (formValue(typed, field.key).size() > fieldBytesMax)
             field.problem = I18n::tr("This text is too long.");

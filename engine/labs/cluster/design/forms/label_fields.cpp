@@ -40,10 +40,9 @@ std::string findMatchersProblem(const std::string& text)
     for (const model::Matcher& matcher : matchers) {
         const std::string& value = matcher.value();
         // Alertmanager takes everything up to the next comma as the value, also `critical and team=db` or `'db'`.
-        const bool isQuoted =
-            text.find('"' + value + '"') != std::string::npos || text.find(quoteLabelValue(value)) != std::string::npos;
-        isValid = isValid &&
-            (isQuoted || (value.find_first_of(" =;'\"`") == std::string::npos && value.find("“") == std::string::npos));
+        const bool isQuoted = text.contains('"' + value + '"') || text.contains(quoteLabelValue(value));
+        isValid =
+            isValid && (isQuoted || (value.find_first_of(" =;'\"`") == std::string::npos && !value.contains("“")));
         if (matcher.type() == model::Matcher::Type::Equal && !fixedNames.insert(matcher.name()).second)
             return formatText(
                 I18n::tr("An alert has only one value of %1. To match several, write %1=~\"a|b\"."), {matcher.name()});

@@ -82,7 +82,7 @@ Status writeMachine(ClusterDesign& design, NodeSpec* /*server*/, const FormChang
         design.site.zones.push_back(zone);
     if (change.isNew())
         adoptUnplacedServers(design, name);
-    else if (std::ranges::count(design.site.machines, formerZone, &MachineSpec::zone) == 0)
+    else if (!std::ranges::contains(design.site.machines, formerZone, &MachineSpec::zone))
         std::erase(design.site.zones, formerZone);
     return {};
 }

@@ -41,7 +41,7 @@ std::string findMailTlsProblem(const FormValues& values)
 
 std::string findMailAddressProblem(const std::string& text)
 {
-    return text.find("{{") != std::string::npos || alertmanager::mail::parseAddressList(text)
+    return text.contains("{{") || alertmanager::mail::parseAddressList(text)
         ? ""
         : I18n::tr("Write an address such as ops@example.org. Put commas between several.");
 }

@@ -143,7 +143,7 @@ std::string defaultSecretPath(const yaml::Node& config, const ServiceSetting& se
 {
     std::string folder = "/etc/alertmanager/secrets";
     for (const auto& file : listSecretMocks(config, "/").files)
-        if (file.first.find("/secrets/") != std::string::npos)
+        if (file.first.contains("/secrets/"))
             folder = folderOf(file.first);
     const std::string name = formValue(values, nameField);
     return folder + "/" + (name.empty() ? "NAME" : labIdFromTitle(name)) + "-" + setting.example;
@@ -153,7 +153,7 @@ std::string findSettingProblem(const ServiceSetting& setting, const FormValues& 
 {
     const std::string value = formValue(values, setting.key);
     using enum ServiceSetting::Type;
-    if (value.find('\n') != std::string::npos)
+    if (value.contains('\n'))
         return I18n::tr("Write it on one line.");
     if (setting.type == SecretFile && !value.empty() &&
         (!value.starts_with('/') || value.ends_with('/') || value.find_first_of(" '\"\\$`:") != std::string::npos))

@@ -42,7 +42,7 @@ std::map<std::string, std::string> findCommonLabels(const deploy::ScrapeJob& job
 {
     auto out = job.staticGroups.empty() ? std::map<std::string, std::string>() : job.staticGroups.front().labels;
     for (const deploy::StaticGroup& group : job.staticGroups)
-        std::erase_if(out, [&](const auto& label) { return std::ranges::count(group.labels, label) == 0; });
+        std::erase_if(out, [&](const auto& label) { return !std::ranges::contains(group.labels, label); });
     return out;
 }
 
@@ -79,7 +79,7 @@ Status updateTargetList(edit::YamlEditor& file, const edit::YamlPath& group, con
             HALAB_TRY(file.removeItem(list / index, {}));
         return {};
     }
-    wanted.insert(wanted.end(), added.begin(), added.end());
+    wanted.append_range(added);
     if (wanted.empty() || file.at(group)->members.size() > 1)
         return setYamlSource(file, group, "targets", yaml::formatFlowList(wanted));
     // A group without other keys is written again, with one address on each line.
@@ -166,7 +166,7 @@ Status writeGroup(edit::YamlEditor& file, const deploy::ScrapeJob& job, std::siz
 std::vector<std::string> splitAddressList(std::string text)
 {
     std::ranges::replace_if(
-        text, [](char c) { return std::string_view(",;\n\r\t'\"").find(c) != std::string::npos; }, ' ');
+        text, [](char c) { return std::string_view(",;\n\r\t'\"").contains(c); }, ' ');
     std::vector<std::string> out;
     std::set<std::string> seen{"", "-", "[", "]"};
     for (std::string word : splitAt(text, ' '))

@@ -101,7 +101,7 @@ Status validateKubernetesNodes(const std::vector<NodeSpec>& nodes)
     HALAB_TRY(objects);
     for (const StatefulSet& set : objects->statefulSets)
         for (int i = 0; i < set.replicas; ++i)
-            if (std::ranges::count(nodes, set.podName(i), &NodeSpec::name) == 0)
+            if (!std::ranges::contains(nodes, set.podName(i), &NodeSpec::name))
                 return fail(ErrorKind::NotFound,
                     "the StatefulSet “" + set.name + "” needs a node called “" + set.podName(i) + "”");
     return {};

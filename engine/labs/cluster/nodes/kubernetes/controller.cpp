@@ -261,7 +261,7 @@ void ClusterController::advanceDrain(Drain& drain)
         return;
     if (!std::exchange(drain.hasBegun, true))
         recordAndLog(m_apiNodeName, kind::machineCordoned, "NodeNotSchedulable", fields, drain.machine + " cordoned");
-    if (std::ranges::count(m_pods, drain.machine, &ManagedPod::machine) == 0) {
+    if (!std::ranges::contains(m_pods, drain.machine, &ManagedPod::machine)) {
         drain.isComplete = true;
         drain.nextActionAt = m_world.now() + upgradeDuration;
         recordAndLog(m_apiNodeName, kind::machineDrained, "Drained", fields, drain.machine + " drained");

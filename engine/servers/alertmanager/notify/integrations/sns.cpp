@@ -25,7 +25,7 @@ constexpr char unmarshalErrorText[] = "failed to unmarshal error message";
 std::string extractXmlMessage(const std::string& xml)
 {
     constexpr std::string_view opening = "<Message>";
-    if (xml.find('<') == std::string::npos)
+    if (!xml.contains('<'))
         return {};
     const auto begin = xml.find(opening);
     const auto end = xml.find("</Message>");
@@ -141,9 +141,9 @@ private:
     Result<Url> requestUrl(const std::string& configured) const
     {
         const auto endpoint = snsPlace(settings());
-        auto url = parseUrl(configured.empty()                ? "https://" + endpoint.host + "/"
-                : configured.find("://") == std::string::npos ? "https://" + configured
-                                                              : configured);
+        auto url = parseUrl(configured.empty() ? "https://" + endpoint.host + "/"
+                : !configured.contains("://")  ? "https://" + configured
+                                               : configured);
         HALAB_TRY(url);
         url->query.clear();
         if (url->path.empty() || (!traits().usesAwsSdkV2 && !url->path.ends_with('/')))

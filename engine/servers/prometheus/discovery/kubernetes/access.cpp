@@ -32,7 +32,7 @@ Result<ApiServerAccess> inClusterAccess(
     const std::string folder = serviceAccountDirectory;
     if (const auto token = disk.read(folder + "token"); !token)
         return std::unexpected(token.error());
-    const bool isV6 = host.find(':') != std::string::npos;
+    const bool isV6 = host.contains(':');
     auto server = parseUrl("https://" + (isV6 ? "[" + host + "]" : host) + ":" + port);
     HALAB_TRY(server);
     ApiServerAccess access{.server = std::move(*server), .client = {}, .ownNamespace = {}};

@@ -38,7 +38,7 @@ constexpr std::array fieldMappings{FieldMapping{"", "sourceMatch", "source_match
 
 bool isOneOf(std::string_view word, std::initializer_list<std::string_view> candidates)
 {
-    return std::ranges::find(candidates, word) != candidates.end();
+    return std::ranges::contains(candidates, word);
 }
 
 /// Converts an AlertmanagerConfig field name to its alertmanager.yml key: "groupWait" to "group_wait", "chatID" to

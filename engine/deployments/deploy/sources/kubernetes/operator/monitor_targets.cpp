@@ -33,7 +33,7 @@ std::vector<DiscoveredPort> listContainerPorts(const ClusterContext& site, const
             out.push_back({.name = memberText(&port, "name"),
                 .container = name,
                 .number = numberOf(memberOf(&port, "containerPort")).value_or(0),
-                .isSidecar = isOperated && name != program && name.find("proxy") == std::string::npos});
+                .isSidecar = isOperated && name != program && !name.contains("proxy")});
         }
     for (const k8s::ContainerPortSpec& port : pods.ports)
         out.push_back({.name = port.name, .container = program, .number = port.number});
@@ -129,7 +129,7 @@ model::Labels makeMonitorLabels(
     const auto copyLabels = [&](const k8s::Labels& labels, const std::string& prefix, std::string_view listKey) {
         for (const auto& [name, value] : labels) {
             out.set(meta + prefix + toDiscoveryLabelName(name), value);
-            if (std::ranges::count(itemsOf(memberOf(spec, listKey)), name, &yaml::Node::scalar) > 0)
+            if (std::ranges::contains(itemsOf(memberOf(spec, listKey)), name, &yaml::Node::scalar))
                 out.set(toDiscoveryLabelName(name), value);
         }
     };

@@ -89,7 +89,7 @@ void mergeConfig(Node& config, Node fragment, std::size_t position)
             continue;
         Node& list = ensureMember(config, key);
         list.kind = Node::Kind::Sequence;
-        list.items.insert(list.items.end(), items.begin(), items.end());
+        list.items.append_range(items);
     }
     if (!hasRoute)
         return;
@@ -110,7 +110,7 @@ std::string validateFragment(const Node& fragment, const Node* global)
     mergeConfig(config, fragment, 0);
     const std::string text = toBlockYaml(config);
     const auto loaded = alertmanager::loadConfig(text, {}, alertmanager::newestRelease());
-    if (loaded || text.find("${") != std::string::npos)
+    if (loaded || text.contains("${"))
         return {};
     std::string out = loaded.error().message;
     std::ranges::replace(out, '\n', ' ');
@@ -458,7 +458,7 @@ void addOperatorConfiguration(ClusterContext& site, const Manifest& manifest, De
 void recordNamespaceMismatches(ClusterContext& site)
 {
     const auto configurations = findNamespacedRoutes(site.cluster);
-    const bool hasChartRules = std::ranges::count(site.cluster.gaps, "defaultRules", &Gap::key) > 0;
+    const bool hasChartRules = std::ranges::contains(site.cluster.gaps, "defaultRules", &Gap::key);
     for (const DeployedServer& server : site.deployment.servers) {
         if (configurations.empty() || server.site != site.cluster.site || !server.prometheus ||
             memberText(server.platform.operatorSpec.get(), "enforcedNamespaceLabel") == "namespace")

@@ -233,7 +233,7 @@ void setImageAndVersion(const Manifest& manifest, const std::string& program, De
     const UpstreamBundle& bundle = isFromChart ? bundles::stackChart : bundles::prometheusOperator;
     std::string version = memberText(spec, "version");
     server.image = memberText(spec, "image");
-    if (version.empty() && (server.image.empty() || (isFromChart && server.image.find(':') == std::string::npos))) {
+    if (version.empty() && (server.image.empty() || (isFromChart && !server.image.contains(':')))) {
         version = formatImageTag(program == "prometheus" ? bundle.prometheus : bundle.alertmanager);
         if (!isFromChart || !chart->second.ends_with("-" + std::string(bundle.version)))
             server.gaps.push_back({.reason = Gap::Reason::Assumed,

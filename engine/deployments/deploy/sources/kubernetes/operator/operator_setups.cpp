@@ -99,7 +99,7 @@ void addAlertmanagerTargets(
     for (const PodGroup& pods : site.podGroups) {
         for (const auto index : pods.serverIndexes) {
             const DeployedServer& server = site.deployment.servers[index];
-            if (std::ranges::find(frontend->servers, server.name) == frontend->servers.end())
+            if (!std::ranges::contains(frontend->servers, server.name))
                 continue;
             const int number = numberOf(port).value_or(pods.portNamed(port));
             if (number == 0 || server.names.empty()) {
@@ -219,13 +219,13 @@ bool hasExcessiveTimeout(const yaml::Node& monitorSpec, Duration defaultInterval
 const AlertRule* findAlertOnMetric(const PrometheusSetup& setup, const Regex& pattern)
 {
     for (const AlertRule& alert : setup.alerts) {
-        if (alert.expression.value.find("job=") != std::string::npos)
+        if (alert.expression.value.contains("job="))
             continue; // probably about another job
         std::string words = alert.expression.value;
         std::ranges::replace_if(
             words, [](unsigned char c) { return std::isalnum(c) == 0 && c != '_' && c != ':'; }, ' ');
         for (const std::string& word : splitAt(words, ' '))
-            if (word.find('_') != std::string::npos && pattern.matches(word))
+            if (word.contains('_') && pattern.matches(word))
                 return &alert;
     }
     return nullptr;
@@ -417,7 +417,7 @@ void addOperatorSetups(ClusterContext& site)
             if (!common)
                 common = readSharedSetup(site, manifest, gaps);
             server.prometheus = *common;
-            server.gaps.insert(server.gaps.end(), gaps.begin(), gaps.end());
+            server.gaps.append_range(gaps);
             setExternalLabels(manifest, spec, server.environment["POD_NAME"].value, *server.prometheus);
             setAlerting(site, manifest, spec, *server.prometheus);
             if (!server.prometheus->isAlertRelabellingKnown)
