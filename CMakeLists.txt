@@ -8,9 +8,6 @@ set(CMAKE_CXX_EXTENSIONS OFF)
 set(CMAKE_CXX_SCAN_FOR_MODULES OFF) # we have none, and a scanned source leaves the unity build
 set(CMAKE_EXPORT_COMPILE_COMMANDS ON)
 set(CMAKE_RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/bin)
-if(IS_SYMLINK ${CMAKE_RUNTIME_OUTPUT_DIRECTORY}) # to the programs of the quick build: cmake/setup.sh
-    file(REMOVE ${CMAKE_RUNTIME_OUTPUT_DIRECTORY})
-endif()
 list(APPEND CMAKE_MODULE_PATH ${CMAKE_CURRENT_SOURCE_DIR}/cmake)
 include(HalabDefaults)
 

@@ -44,17 +44,4 @@ build_preset() {
     local preset=$1
     configure_preset "$preset"
     run_ninja "Building HA Lab" "build/$preset" "${@:2}"
-    [ "$preset" != quick ] || link_release_folder
-}
-
-# Release 1.0.0 had the quick build in build/release, and people's scripts name build/release/bin/halab. This links that
-# path to the quick build, until the preset `release` takes the folder.
-link_release_folder() {
-    if grep -qsx 'CMAKE_CXX_FLAGS_RELEASE:STRING=-Og' build/release/CMakeCache.txt; then
-        rm -rf build/release
-    fi
-    if [ ! -e build/release ]; then
-        mkdir build/release
-        ln -s ../quick/bin build/release/bin
-    fi
 }

@@ -1,7 +1,7 @@
 #pragma once
 
 // A summary of a student's lab with just enough data for the teacher's topology view. It is sent only while the teacher
-// is watching. Kinds and states are sent by name (see exercise/snapshot.h), so that different versions are compatible.
+// is watching. Kinds and states are sent by name (see exercise/snapshot.h).
 
 #include "base/json.h"
 
@@ -24,7 +24,7 @@ struct PreviewNode {
     int position = -1; ///< an Alertmanager's position in its cluster; -1 if it has none
     /// The members that an Alertmanager sees, and those that it should see.
     int members = 0, membersExpected = 0;
-    int notificationsSent = 0; ///< 0 if the student's version does not say.
+    int notificationsSent = 0;
 
     bool operator==(const PreviewNode&) const = default;
 };

@@ -17,4 +17,13 @@ std::string_view nodeStateName(NodeState state)
     return {};
 }
 
+std::optional<NodeState> parseNodeState(std::string_view name)
+{
+    using enum NodeState;
+    for (const NodeState state : {Starting, Settling, Running, Stopping, Stopped, Killed, Paused, Failed})
+        if (nodeStateName(state) == name)
+            return state;
+    return std::nullopt;
+}
+
 } // namespace halab::lab

@@ -284,9 +284,11 @@ private Q_SLOTS:
         }
         QCOMPARE(received->links.size(), sample->links.size());
         received =
-            snapshotFromPreview({.nodes = {{.name = "a\xE2\x80\xAE\nb", .kind = "of a later version", .state = "?"}}});
+            snapshotFromPreview({.nodes = {{.name = "a\xE2\x80\xAE\nb", .kind = "prometheus", .state = "running"}}});
         const auto name = QString::fromStdString(received->nodes.front().name);
         QVERIFY2(!name.contains(QChar(0x202E)) && !name.contains(u'\n'), qPrintable(name));
+        QVERIFY(snapshotFromPreview({.nodes = {{.name = "a", .kind = "?", .state = "running"}}})->nodes.empty());
+        QVERIFY(snapshotFromPreview({.nodes = {{.name = "a", .kind = "prometheus", .state = "?"}}})->nodes.empty());
     }
 
     void reordersSeatsByDragAndKeyboard()

@@ -12,21 +12,9 @@ namespace halab::app {
 
 namespace {
 
-constexpr std::array previewNodeStates{lab::NodeState::Starting, lab::NodeState::Settling, lab::NodeState::Running,
-    lab::NodeState::Stopping, lab::NodeState::Stopped, lab::NodeState::Killed, lab::NodeState::Paused,
-    lab::NodeState::Failed};
 constexpr std::array<std::pair<lab::LinkLayer, std::string_view>, 5> previewLayerNames{
     {{lab::LinkLayer::Scrape, "scrape"}, {lab::LinkLayer::Alert, "alert"}, {lab::LinkLayer::Gossip, "gossip"},
         {lab::LinkLayer::Notification, "notification"}, {lab::LinkLayer::Write, "write"}}};
-
-/// Returns the element of `values` called `name`, or `fallback` for an unknown name, such as one from a later version.
-template <typename Value, std::size_t Count>
-Value enumFromName(
-    const std::array<Value, Count>& values, std::string_view (*nameOf)(Value), const std::string& name, Value fallback)
-{
-    const auto found = std::ranges::find_if(values, [&](Value value) { return nameOf(value) == name; });
-    return found == values.end() ? fallback : *found;
-}
 
 std::string sanitizePreviewText(const std::string& text) { return sanitizeLine(text).toStdString(); }
 
@@ -99,11 +87,14 @@ lab::SnapshotPtr snapshotFromPreview(const classroom::LabPreview& preview)
     snapshot->guide.narration = sanitizePreviewText(preview.lastMessage);
     snapshot->nodes.reserve(preview.nodes.size());
     for (const auto& previewNode : preview.nodes) {
+        const auto* kind = lab::kindNamed(previewNode.kind);
+        const auto state = lab::parseNodeState(previewNode.state);
+        if (!kind || !state)
+            return std::make_shared<lab::Snapshot>();
         lab::NodeView node;
         node.name = sanitizePreviewText(previewNode.name);
-        const auto* kind = lab::kindNamed(previewNode.kind);
-        node.kind = kind ? kind->kind : lab::NodeKind::Target; // fallback for a kind from a later version
-        node.state = enumFromName(previewNodeStates, &lab::nodeStateName, previewNode.state, lab::NodeState::Running);
+        node.kind = kind->kind;
+        node.state = *state;
         node.stateText = sanitizePreviewText(previewNode.statusText);
         node.stateSince = snapshot->now;
         node.badge = sanitizePreviewText(previewNode.badge);

@@ -12,6 +12,7 @@ namespace halab::app {
 classroom::LabPreview previewFromSnapshot(const lab::Snapshot& snapshot, int step, bool isPaused);
 
 /// Converts a received preview to a snapshot for the teacher's views. Its texts are untrusted and are sanitized here.
+/// Returns an empty snapshot if the kind or state of a node is invalid.
 lab::SnapshotPtr snapshotFromPreview(const classroom::LabPreview& preview);
 
 } // namespace halab::app

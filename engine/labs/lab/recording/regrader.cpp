@@ -217,12 +217,7 @@ const std::string* Regrader::findFact(EvidenceFact::Kind kind, const std::string
 NodeState Regrader::state(const std::string& node) const
 {
     const auto* stateName = findFact(EvidenceFact::Kind::State, node);
-    for (const auto state : {NodeState::Starting, NodeState::Settling, NodeState::Running, NodeState::Stopping,
-             NodeState::Stopped, NodeState::Killed, NodeState::Paused, NodeState::Failed}) {
-        if (stateName && nodeStateName(state) == *stateName)
-            return state;
-    }
-    return NodeState::Stopped;
+    return stateName ? parseNodeState(*stateName).value_or(NodeState::Stopped) : NodeState::Stopped;
 }
 
 const ApiResponse* Regrader::sample(const std::string& node, const std::string& path)

@@ -13,8 +13,6 @@ namespace halab::lab::recording_lines {
 
 namespace {
 
-constexpr std::array allNodeStates{NodeState::Starting, NodeState::Settling, NodeState::Running, NodeState::Stopping,
-    NodeState::Stopped, NodeState::Killed, NodeState::Paused, NodeState::Failed};
 constexpr std::array<std::pair<LinkLayer, std::string_view>, 5> linkLayerNames{
     {{LinkLayer::Scrape, "scrape"}, {LinkLayer::Alert, "alert"}, {LinkLayer::Gossip, "gossip"},
         {LinkLayer::Notification, "notification"}, {LinkLayer::Write, "write"}}};
@@ -72,8 +70,8 @@ NodeView readNode(const json::Value& value, Time start, FieldReader& line)
     NodeView out;
     out.name = in.text("name");
     const auto* kind = kindNamed(in.text("kind"));
-    const auto state = std::ranges::find(allNodeStates, in.text("state"), nodeStateName);
-    if (out.name.empty() || !kind || state == allNodeStates.end()) {
+    const auto state = parseNodeState(in.text("state"));
+    if (out.name.empty() || !kind || !state) {
         line.invalidate();
         return out;
     }

@@ -100,7 +100,7 @@ void SeatWatch::showLab(const classroom::LabPreview& preview)
         return;
     m_shownPreview = preview;
     const auto snapshot = snapshotFromPreview(preview);
-    if (preview.nodes.empty())
+    if (snapshot->nodes.empty())
         m_topology->clear();
     else
         m_topology->showSnapshot(snapshot);
