@@ -272,7 +272,9 @@ void SequenceItems::addGossipArrival(const Event& event)
     if (!sent)
         for (auto it = m_gossipInFlight.rbegin(); it != m_gossipInFlight.rend() && !sent; ++it) {
             auto* item = itemAt(*it);
-            if (item && item->node == field::from(event) && item->peer == event.node &&
+            if (!item || event.at - item->from > lossTimeout) // this one and all earlier ones count as lost
+                break;
+            if (item->node == field::from(event) && item->peer == event.node &&
                 item->topic == event.fieldText("message"))
                 sent = item;
         }
