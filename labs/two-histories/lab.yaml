@@ -464,7 +464,7 @@ steps:
   - id: goal
     title: "Restart both without a blind spot"
     text: "Both servers need a restart for an update. Restart them so that at every moment at least one of them scrapes the app.\n\nFor each, {{do restart NODE}}. {{do samples}} to see who is scraping."
-    takeaway: "Restart the second server only when the first one scrapes again."
+    takeaway: "The second server may restart only when the first one scrapes again."
     kind: challenge
     moves: {fewest: 2, only: [restart, stop, start], spare: app}
     lost:

@@ -197,6 +197,12 @@ steps:
           one_of: [nothing, resolved, forever]
           truth: {choice: resolved, check: c3}
         pass: Noted.
+    demo:
+      scenes:
+        - id: ending
+          ask: ending
+          headline: What happens without Prometheus?
+          notes: Let the room vote. Most people expect the heartbeat to stop at once.
 
   - id: one
     title: How much can fail?
