@@ -3,8 +3,8 @@
 #
 #   ./test.sh                  the quick tier
 #   ./test.sh --all            all tiers; also unpacks the real programs into ~/.cache, and installs a browser
-#   ./test.sh -R '^lab\.'      the tests of both tiers that these arguments of ctest select
-#   ./test.sh --thorough       any of the above with whole sweeps instead of samples. --all then adds the slowest sweeps
+#   ./test.sh --thorough       all tiers, and each test with all its labs and cases instead of a sample
+#   ./test.sh -R '^lab\.'      the tests of any tier that these arguments of ctest select; also with --thorough
 #   ./test.sh --preset=asan    any of the above with another preset than `quick`
 #
 # The last line is the summary. Before it, the run lists what was skipped and the command that would supply it.
@@ -37,5 +37,5 @@ esac
 build_preset "$preset" halab halab-window "${targets[@]}"
 
 [ "$tier" != quick ] || closing_note=$(describe_full_tier "$folder")
-$thorough || sample_sweeps
+$thorough || export HALAB_SAMPLE=1 # see tests/support/sweep.h
 run_tests "$folder" "${ctest_arguments[@]}"

@@ -87,21 +87,21 @@ halab_tests(scripts DEPENDS Qt6::Network)
 add_dependencies(test_scripts test_model) # it has classes that can skip
 add_test(NAME scripts.manual COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/support/own_network.sh
     ${CMAKE_CURRENT_SOURCE_DIR}/manual/check.sh ${CMAKE_BINARY_DIR}/bin)
-set_tests_properties(scripts.manual PROPERTIES TIMEOUT 900 LABELS "scripts;extended")
+set_tests_properties(scripts.manual PROPERTIES TIMEOUT 900 LABELS "scripts;slow")
 halab_tests(web PCH pch_lab_tests DEPENDS halab::classroom test_engine Qt6::Gui) # skipped where web/build.sh has made no page
 add_dependencies(test_web class_student)
 halab_verify_tiers()
 # The longest begin first, also in a new build folder, where ctest has no times of an earlier run.
-set_tests_properties(web.labs web.page app.every_state app.window_size app.lesson app.exercises app.loopback lab.any_way
-    lab.omitted_steps oracle.config_keys_0.33 oracle.remote_write oracle.mixed_four oracle.running_pair
-    oracle.running_pair_0.28 oracle.running_pair_0.33 oracle.try_commands installed.nonsense
-    installed.interrupted_writes pairing.rollout_run pairing.secret_audience verdict.design_sweep verdict.drill_shortcuts
-    scripts.manual lab.on_call lab.true_sentences app.drafts app.class_labs terminal.real_terminal web.links web.reload
+set_tests_properties(app.window_memory lab.main_path verdict.design_sweep verdict.drill_shortcuts pairing.rollout_run
+    web.labs web.page app.exercises app.loopback oracle.config_keys_0.33 oracle.remote_write oracle.mixed_four
+    oracle.running_pair oracle.running_pair_0.28 oracle.running_pair_0.33 oracle.try_commands app.drafts app.class_labs
+    terminal.real_terminal web.links web.reload
     PROPERTIES COST 100)
-set_tests_properties(app.class app.course_day app.time export.debian_runs lab.any_way_loopback oracle.config_keys
-    oracle.config_keys_0.28 oracle.discovery oracle.discovery_files oracle.explain oracle.explain_0.28 oracle.explain_0.33
-    oracle.prometheus_pair oracle.real_programs app.exercises.quick app.exercises.quick2 app.lesson.quick lab.every_lab
-    lab.other_timings export.exports export.secret_outputs verdict.drill_fidelity
+set_tests_properties(app.class app.course_day app.drawing app.lesson_layout app.main_path app.reload app.time
+    export.debian_runs lab.any_way_loopback lab.incident_verdict lab.on_call oracle.config_keys oracle.config_keys_0.28
+    oracle.discovery oracle.discovery_files oracle.explain oracle.explain_0.28 oracle.explain_0.33 oracle.prometheus_pair
+    oracle.real_programs app.exercises.quick app.exercises.quick2 app.lesson.quick lab.every_lab pairing.secret_audience
+    scripts.manual verdict.export_trial
     PROPERTIES COST 50)
 
 # Runs PromQL test scripts: anybody's, and as the tests promql.scripts and promql.scripts_3 our own.

@@ -19,20 +19,20 @@ class ForeignFilesTest : public QObject {
     static std::vector<Output> outputs()
     {
         const char* junit = "<testsuites><testsuite/></testsuites>";
-        return {{"run 1 --runtime=simulated --solve --record=out.yml", "out.yml", 2},
-            {"run 1 --timing=classroom --slides=out.pdf", "out.pdf", 2, "%PDF-1.4 /Creator (Impress)"},
-            {"grade 1 --runtime=simulated --junit=out.xml", "out.xml", 2, junit},
+        return {{"run silence-sync --runtime=simulated --solve --record=out.yml", "out.yml", 2},
+            {"run silence-sync --timing=classroom --slides=out.pdf", "out.pdf", 2, "%PDF-1.4 /Creator (Impress)"},
+            {"grade silence-sync --runtime=simulated --junit=out.xml", "out.xml", 2, junit},
             {"test rules rule-tests.yml --junit=out.xml", "out.xml", 1, junit},
             {"test notifications notifications/tests.yml --junit=out.xml", "out.xml", 1, junit},
-            {"draw 1 --output=out.svg", "out.svg", 2,
+            {"draw silence-sync --output=out.svg", "out.svg", 2,
                 "<svg xmlns=\"http://www.w3.org/2000/svg\" font-family=\"Inter, sans-serif\"/>"},
-            {"draw 1 --output=out.png", "out.png", 2}, {"report run.halab --output=out.pdf", "out.pdf", 2},
+            {"draw silence-sync --output=out.png", "out.png", 2}, {"report run.halab --output=out.pdf", "out.pdf", 2},
             {"report run.halab --format=html", "run.html", 2, "<!DOCTYPE html>"},
-            {"drill 2 --save=out", "out", 2, "mine", false},
-            {"export 1 --replace --output=out", "out", 1, "mine", false},
-            {"export 1 --replace --output=dir", "dir/README.md", 1, "mine", false},
-            {"pack 1 --folder=. --replace --output=dir", "dir/index.html", 1, "mine", false},
-            {"pack 1 --folder=. --replace --scorm --output=out.zip", "out.zip", 1, "PK", false},
+            {"drill lose-one-prometheus --save=out", "out", 2, "mine", false},
+            {"export silence-sync --replace --output=out", "out", 1, "mine", false},
+            {"export silence-sync --replace --output=dir", "dir/README.md", 1, "mine", false},
+            {"pack silence-sync --folder=. --replace --output=dir", "dir/index.html", 1, "mine", false},
+            {"pack silence-sync --folder=. --replace --scorm --output=out.zip", "out.zip", 1, "PK", false},
             {"new ./dir", "dir/lab.yaml", 1, "mine", false}};
     }
 
@@ -44,7 +44,7 @@ class ForeignFilesTest : public QObject {
             PATH=$BIN:$PATH; mkdir dir; cp -r "$SOURCES/tests/deployments/deploy/notifications" .
             cp "$SOURCES/tests/labs/lab/recordings/version-1.halab" run.halab; echo 'tests: []' >rule-tests.yml
             fails() { code=0; "${@:2}" || code=$?; [ $code = "$1" ]; }
-            write() { halab export 2 --target=compose --no-trial --replace --output=x "$@" >said; }
+            write() { halab export lose-one-prometheus --target=compose --no-trial --replace --output=x "$@" >said; }
             set -x
         )sh" + script);
         QVERIFY2(result.code == 0, result.out.right(900).constData());
@@ -78,10 +78,10 @@ private Q_SLOTS:
         QTest::addColumn<QString>("script");
         QTest::newRow("an empty input as the output") << R"sh(
             : >script; ln -s script link
-            fails 2 halab run 1 --runtime=simulated --script=script --record=link; [ ! -s script ])sh";
+            fails 2 halab run silence-sync --runtime=simulated --script=script --record=link; [ ! -s script ])sh";
         QTest::newRow("silences that amtool has saved") << R"sh(
             printf 'silence alertmanager-1 a=b\nsilences.save alertmanager-1\n' >script
-            save() { halab run 1 --runtime=simulated --script=script >said 2>&1 || true; }
+            save() { halab run silence-sync --runtime=simulated --script=script >said 2>&1 || true; }
             save; save; grep 'Saved to' said; sed 's|.savedBy.:.HA Lab.,||' silences.json >before
             cp before silences.json; save; grep 'already exists' said; cmp before silences.json)sh";
         QTest::newRow("an export as its own output") << R"sh(

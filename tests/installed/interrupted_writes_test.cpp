@@ -91,8 +91,8 @@ private Q_SLOTS:
         const QString single = "cp -r \"$HALAB_SOURCE_DIR/docs/examples/single\" x; chmod 600 x/conf/alertmanager.yml;"
                                "echo '# mine' >>x/conf/prometheus.yml;",
                       pair = "halab pair x --only=alertmanager --apply",
-                      exported = "halab export 2 --no-trial --replace -o x",
-                      pack = "halab pack 1 --folder=page --replace -o x";
+                      exported = "halab export lose-one-prometheus --no-trial --replace -o x",
+                      pack = "halab pack silence-sync --folder=page --replace -o x";
         QTest::newRow("pair --apply") << single << pair << "x/compose.yaml" << false;
         QTest::newRow("pair --undo") << single + pair << "halab pair x --undo --apply"
                                      << "x/compose.yaml" << true;

@@ -99,7 +99,7 @@ private Q_SLOTS:
         for (const QFileInfo& input : deployments + listFolders("labs")) {
             row(input, "check --format=json");
             const QString& ownTarget = targets[number++ % targets.size()];
-            if (!triesAll && !halab::test::isSwept(input.fileName()))
+            if (!triesAll && !halab::test::isRowSampled(30))
                 continue;
             for (const QString& target : triesAll ? targets : QStringList{ownTarget})
                 row(input, "export --to=files --target=" + target);

@@ -94,7 +94,7 @@ private Q_SLOTS:
             qPrintable(combinedOutput(listed)));
         for (const auto& line : lines) {
             const auto lab = QString::fromUtf8(line.split(' ').first());
-            if (!isSwept(lab))
+            if (!isWholeSweep() && !isWorkshopLab(lab))
                 continue;
             const auto result = m_installation.runAsUser("halab", {"run", lab, "--runtime=simulated", "--solve"});
             QVERIFY2(result.code == 0 && result.out.endsWith("\nPassed.\n"), qPrintable(combinedOutput(result)));

@@ -35,7 +35,9 @@ private Q_SLOTS:
         row("--preset asan -Q", quick);
         row("-E ^app", "lab.every_lab");
         row("--all", "lab.any_way lab.every_lab oracle.amtool");
-        row("--all --thorough -E ^oracle", "lab.any_way lab.every_lab");
+        row("--thorough", "lab.any_way lab.every_lab oracle.amtool");
+        row("--all -E ^oracle", "lab.any_way lab.every_lab");
+        row("--thorough -R ^lab", "lab.any_way lab.every_lab");
         row("-R ^lab", "lab.any_way lab.every_lab");
         row("-R ^lab -L quick", "lab.every_lab");
         row("-L external", "oracle.amtool");
@@ -57,8 +59,8 @@ private Q_SLOTS:
         QVERIFY(modules.contains("base"));
         // These modules have no test program of their own, because they need the fixtures of the module that mainly
         // uses them. Each maps to a test that covers it.
-        const QMap<QString, QString> sharedTests{{"exercise", "lab.exercise_format"}, {"settings", "deploy.setup"},
-            {"cluster", "lab.faults"}, {"verdict", "verdict.causes.quick"}};
+        const QMap<QString, QString> sharedTests{
+            {"exercise", "lab.exercise_format"}, {"settings", "deploy.setup"}, {"cluster", "lab.faults"}};
         const auto tests = selectedBy("");
         for (const auto& name : modules)
             QVERIFY2(targets.contains("test_" + name) || tests.contains(sharedTests.value(name)), qPrintable(name));
@@ -71,16 +73,16 @@ private Q_SLOTS:
         for (const QString stage : {"native", "web", "oracle"})
             staged << selectedBy("$(select_ci_stage " + stage + "; echo \"${stage_arguments[@]}\")");
         staged.sort();
-        QCOMPARE(staged, selectedBy("--all --thorough", "LC_ALL=C sort"));
+        QCOMPARE(staged, selectedBy("--all", "LC_ALL=C sort"));
     }
 
     static void everyTestHasExactlyOneTierLabel()
     {
         QStringList labelled;
-        for (const QString label : {"quick", "extended", "slow", "external", "vectors"})
-            labelled << selectedBy("--all --thorough -L " + label);
+        for (const QString label : {"quick", "slow", "external"})
+            labelled << selectedBy("--all -L " + label);
         labelled.sort();
-        QCOMPARE(labelled, selectedBy("--all --thorough", "LC_ALL=C sort"));
+        QCOMPARE(labelled, selectedBy("--all", "LC_ALL=C sort"));
     }
 };
 

@@ -46,7 +46,7 @@ inline void addCauseRows(bool isSweep)
 {
     QTest::addColumn<quint64>("number");
     for (const auto& cause : onCallCauses())
-        if (!isSweep || isSwept(cause.id.c_str()))
+        if (!isSweep || isRowSampled(12))
             QTest::newRow(cause.id.c_str()) << quint64(incidentWith(cause.id));
 }
 

@@ -21,11 +21,12 @@ run_phase() {
 # expression HALAB_EXPECTED_SKIPS is set, a skip whose reason does not match it counts as a failure.
 run_tests() {
     local folder=$1 code=0 phase_times=()
-    local cpu_jobs=$(($(nproc) + 1)) real_time_jobs=$((6 * $(nproc))) # + 1 because CPU-bound tests also block at times
+    local cpu_jobs=$((2 * $(nproc))) real_time_jobs=$((6 * $(nproc))) # tests of the window also wait for animations
+    local browser_jobs=$(($(nproc) + 1))
     shift
     if ! "$tests_folder/support/own_network.sh" --possible; then
         echo "This system gives the tests no networks of their own. They run one after the other, which takes much longer."
-        cpu_jobs=1 real_time_jobs=1
+        cpu_jobs=1 browser_jobs=1 real_time_jobs=1
     fi
     mkdir -p "$folder/Testing"
     : >"$folder/Testing/results.xml"
@@ -36,7 +37,7 @@ run_tests() {
     rm -rf "$HALAB_DRILL_RUNS" && mkdir "$HALAB_DRILL_RUNS"
     run_phase "$folder" "that compute" "$cpu_jobs" -LE '^real-time$' "$@" || code=$?
     run_phase "$folder" "on real time" "$real_time_jobs" -L '^real-time$' -LE '^web$' "$@" || code=$?
-    run_phase "$folder" "in a browser" "$cpu_jobs" -L '^real-time$' -L '^web$' "$@" || code=$?
+    run_phase "$folder" "in a browser" "$browser_jobs" -L '^real-time$' -L '^web$' "$@" || code=$?
     echo
     echo "Tests ${phase_times[0]}; tests ${phase_times[1]}; tests ${phase_times[2]}."
     [ -z "${closing_note:-}" ] || echo "$closing_note"

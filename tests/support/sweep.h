@@ -1,9 +1,11 @@
 #pragma once
 
-// Selects the labs or other inputs of a sweep, which is a slow test function with a row for each of them.
+// Selects the rows of a sweep, which is a slow test function with a row for each lab or for each of many cases.
 //
-// test.sh sets HALAB_SAMPLE to the names that every sweep must include (select_tests.sh). Each sweep then adds a fixed
-// share of the others. Without the variable, as with `./test.sh --thorough`, a sweep has all its rows.
+// test.sh sets HALAB_SAMPLE, with which a sweep takes the main path, or a sample of its cases. Without the variable, as
+// with `./test.sh --thorough` or in a program that is started by hand, a sweep has all its rows.
+
+#include "exercise/lab_part.h"
 
 #include <QDir>
 #include <QHash>
@@ -14,36 +16,23 @@
 
 namespace halab::test {
 
-inline constexpr int sweepShareCount = 12, tableShareCount = 3;
+inline constexpr int sampleStride = 3;
 
 /// Returns false if sweeps take a sample. A short table chooses its own.
 inline bool isWholeSweep() { return !qEnvironmentVariableIsSet("HALAB_SAMPLE"); }
 
-/// Returns whether `input` is in the share of `sweep`. This depends only on the two names, so a new lab moves no other.
-inline bool isInShare(const QString& input, QByteArrayView sweep)
-{
-    return (qChecksum(input.toUtf8()) + qChecksum(sweep)) % sweepShareCount == 0;
-}
-
-/// Returns whether the current test function takes the input with this name, or in this folder.
-inline bool isSwept(const QString& input)
-{
-    const QString name = input.section(u'/', -1);
-    return isWholeSweep() || qEnvironmentVariable("HALAB_SAMPLE").split(u' ').contains(name) ||
-        isInShare(name, QTest::currentTestFunction());
-}
-
-/// Counts one more row of the current test function, and returns whether the function takes it.
-inline bool isRowSampled()
+/// Counts one more row of the current test function. Returns true for every `stride`th row, starting with the first,
+/// and for all rows of a whole sweep.
+inline bool isRowSampled(int stride = sampleStride)
 {
     static QHash<QByteArray, int> rowCounts;
-    return rowCounts[QTest::currentTestFunction()]++ % tableShareCount == 0 || isWholeSweep();
+    return rowCounts[QTest::currentTestFunction()]++ % stride == 0 || isWholeSweep();
 }
 
 /// Returns every third of `cases`, starting with the first, or all of them in a whole sweep.
 template <typename Cases> auto sampleOf(Cases&& cases)
 {
-    return std::forward<Cases>(cases) | std::views::stride(isWholeSweep() ? 1 : tableShareCount);
+    return std::forward<Cases>(cases) | std::views::stride(isWholeSweep() ? 1 : sampleStride);
 }
 
 /// Adds a row to a table of slow cases. A sample has every third row, starting with the first.
@@ -53,29 +42,70 @@ template <typename... Values> void addSampledRow(const QString& name, const Valu
         (QTest::newRow(qPrintable(name)) << ... << values);
 }
 
+inline QString courseFolder() { return qEnvironmentVariable("HALAB_SOURCE_DIR", ".") + "/labs"; }
+
 /// Returns the folder names of the exercises and challenges. A lab with incidents has tests of its own.
 inline QStringList guidedLabs()
 {
-    const QDir labs(qEnvironmentVariable("HALAB_SOURCE_DIR", ".") + "/labs");
+    const QDir labs(courseFolder());
     auto names = labs.entryList(QDir::Dirs | QDir::NoDotAndDotDot);
     names.removeIf([&](const QString& name) { return labs.exists(name + "/causes"); });
     return names;
 }
 
-/// Returns the folder names of the course's labs that the current test function takes.
-inline QStringList sweptLabs()
-{
-    auto names = guidedLabs();
-    names.removeIf([](const QString& name) { return !isSwept(name); });
-    return names;
-}
-
-/// Adds the column "lab", and a row with the folder of each of sweptLabs().
-inline void addSweptLabRows()
+/// Adds the column "lab", and a row with the folder of each of guidedLabs().
+inline void addGuidedLabRows()
 {
     QTest::addColumn<QString>("lab");
-    for (const QString& name : sweptLabs())
-        QTest::newRow(qPrintable(name)) << qEnvironmentVariable("HALAB_SOURCE_DIR", ".") + "/labs/" + name;
+    for (const QString& name : guidedLabs())
+        QTest::newRow(qPrintable(name)) << courseFolder() + u'/' + name;
+}
+
+/// Returns the folder names of the main path. lab.lab_parts compares them with the course, which is slow to load.
+inline QStringList mainPathLabs()
+{
+    return {"why-two", "silence-sync", "lose-one-prometheus", "three-ways-to-leave", "page-twice", "tell-every-one",
+        "one-label-too-many", "watchdog", "lose-an-alert", "split-brain", "two-histories", "false-all-clear",
+        "build-a-pair"};
+}
+
+/// Returns true for the workshop's two exercises. Their goals are parts of their own.
+inline bool isWorkshopLab(const QString& name) { return name == u"silence-sync" || name == u"lose-one-prometheus"; }
+
+/// Returns the folder names of the labs that a sweep takes.
+inline QStringList sweptLabs() { return isWholeSweep() ? guidedLabs() : mainPathLabs(); }
+
+/// One version of a lab of the course.
+struct LabVersion {
+    QString name;
+    halab::lab::LabPart part = halab::lab::LabPart::Long;
+
+    QString folder() const { return courseFolder() + u'/' + name; }
+    /// Returns the name of its row, such as "watchdog/short".
+    QByteArray rowName() const { return name.toUtf8() + '/' + labPartName(part).data(); }
+};
+
+/// Returns the main path as students get it. A whole sweep adds the long version of every lab.
+inline QList<LabVersion> sweptVersions()
+{
+    using enum halab::lab::LabPart;
+    QList<LabVersion> out;
+    for (const QString& name : mainPathLabs()) {
+        out.append({name, Short});
+        if (isWorkshopLab(name))
+            out.append({name, Goal});
+    }
+    for (const QString& name : isWholeSweep() ? guidedLabs() : QStringList())
+        out.append({name, Long});
+    return out;
+}
+
+/// Adds the column "version", and a row for each of sweptVersions().
+inline void addSweptLabRows()
+{
+    QTest::addColumn<LabVersion>("version");
+    for (const LabVersion& version : sweptVersions())
+        QTest::newRow(version.rowName().constData()) << version;
 }
 
 } // namespace halab::test

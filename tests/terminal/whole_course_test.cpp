@@ -178,21 +178,13 @@ class WholeCourseTest : public QObject {
     }
 
 private Q_SLOTS:
-    static void typedCommandsEarnAllPoints_data()
-    {
-        halab::test::addSweptLabRows();
-        for (const auto* name : {"three-ways-to-leave", "tell-every-one", "one-label-too-many", "watchdog",
-                 "split-brain", "two-histories", "false-all-clear", "build-a-pair"})
-            QTest::addRow("%s, short", name) << QString::fromStdString(TypedLesson::courseLab(name));
-    }
+    static void typedCommandsEarnAllPoints_data() { halab::test::addSweptLabRows(); }
 
     static void typedCommandsEarnAllPoints()
     {
-        QFETCH(const QString, lab);
+        QFETCH(const halab::test::LabVersion, version);
         const QTemporaryDir files;
-        const bool isShort = QByteArray(QTest::currentDataTag()).endsWith(", short");
-        TypedLesson lesson(
-            {.labFolder = lab.toStdString(), .part = isShort ? halab::lab::LabPart::Short : halab::lab::LabPart::Long});
+        TypedLesson lesson({.labFolder = version.folder().toStdString(), .part = version.part});
         SolutionTypist typist(lesson, files);
         const auto& steps = lesson.session().exercise().steps;
         const auto& navigation = lesson.lesson().screen().navigation();

@@ -1,20 +1,16 @@
-// Tests the main path in the window: the start page, the card at the end of a lab, and the goal of a later day.
-// HALAB_ALL_SCREENSHOTS=1 plays every lab of the path, and saves its card.
+// Tests what surrounds the main path in the window: the start page, the prologue, the collection of cards, and the goal
+// of a later day. main_path_test.cpp checks the card of each lab.
 
+#include "app/course/card_texts.h"
 #include "app/lab_window.h"
-#include "base/text.h"
-#include "common/demo/demo_player.h"
 #include "common/progress/card_store.h"
 #include "gui/learn/report/card_collection.h"
 #include "gui/learn/report/takeaway_view.h"
 #include "gui/shell/home_page.h"
-#include "lab/runner/runner.h"
 #include "support/registry.h"
 #include "support/shared_drill_runs.h"
 
-#include <QLabel>
 #include <QLineEdit>
-#include <QRegularExpression>
 
 using namespace halab;
 using namespace halab::app;
@@ -43,14 +39,6 @@ class TakeawayTest : public QObject {
         }
         leaveFinishedSteps(student);
         return student.waitFor([&] { return student.find("takeawayCard") != nullptr; });
-    }
-
-    static QStringList textsOf(const QWidget& card, const QString& name = {})
-    {
-        QStringList out;
-        for (const auto* label : card.findChildren<QLabel*>(name))
-            out << (name.isEmpty() ? label->text() : label->text().remove(QRegularExpression(", .* after the alert")));
-        return out;
     }
 
 private Q_SLOTS:
@@ -93,76 +81,10 @@ private Q_SLOTS:
             leaveFinishedSteps(student);
         }
         QVERIFY(student.waitFor([&] { return student.find("takeawayCard") != nullptr; }));
-        QCOMPARE(
-            textsOf(*student.find("takeawayCard"), "cardResult"), QStringList({"no notification", "1 notification"}));
+        QCOMPARE(test::takeawayTextsOf(*student.find("takeawayCard"), "cardResult"),
+            QStringList({"no notification", "1 notification"}));
         student.click(student.find("closeCard"));
         QVERIFY(view.isVisible());
-    }
-
-    static void labEndsWithItsCard_data()
-    {
-        QTest::addColumn<QString>("name");
-        QTest::addColumn<QStringList>("results");
-        QTest::addColumn<QString>("repair");
-        const auto row = [](const char* name, const QStringList& results, const char* repair = "") {
-            QTest::newRow(name) << name << results << repair;
-        };
-        const QString none = "no notification", one = "1 notification", two = "2 notifications";
-        row("one-label-too-many", {two, one}, "labeldrop");
-        row("silence-sync", {none, one});
-        row("three-ways-to-leave", {one, one}, "=1s");
-        if (!qEnvironmentVariableIsSet("HALAB_ALL_SCREENSHOTS"))
-            return;
-        row("lose-one-prometheus", {one, "0 firing, 1 resolved"});
-        row("page-twice", {two}, "Cut");
-        row("tell-every-one", {one, one}, "alertmanager-2:9093");
-        row("lose-an-alert", {none});
-        row("split-brain", {two, one}, "Stop");
-        row("two-histories", {"", ""}, "Restart");
-        row("false-all-clear", {"1 firing, 1 resolved", none}, "Start");
-        row("build-a-pair", {"2 firing, 2 resolved", one}, "cluster.peer");
-    }
-    static void labEndsWithItsCard()
-    {
-        QFETCH(const QString, name);
-        QFETCH(const QString, repair);
-        test::LabWindow lab({1366, 768});
-        test::Student student(lab.window());
-        useShortLabs(lab);
-        lab.open(name);
-        QVERIFY2(solveToResult(student), student.story());
-        lab.pictures("card-" + name);
-        const auto* card = student.find("takeawayCard");
-        QTEST(textsOf(*card, "cardResult"), "results");
-        QVERIFY(textsOf(*card).join(u'\n').contains(repair));
-
-        QVERIFY(
-            name != "three-ways-to-leave" || textsOf(*card).filter(QRegularExpression(", (11|9).s after")).size() == 2);
-
-        const auto stored = loadCards({name});
-        QCOMPARE(stored.size(), 1U);
-        const TakeawayView copy(stored.front(), textsOf(*card).first(), nullptr);
-        QCOMPARE(textsOf(copy), textsOf(*card));
-        QVERIFY(renderCardsAsPdf(stored).startsWith("%PDF"));
-    }
-
-    static void demoShowsEverySceneOfPreparedSteps_data()
-    {
-        QTest::addColumn<QString>("name");
-        for (const auto* name : {"three-ways-to-leave", "split-brain", "false-all-clear", "watchdog"})
-            QTest::newRow(name) << name;
-    }
-    static void demoShowsEverySceneOfPreparedSteps()
-    {
-        QFETCH(const QString, name);
-        DemoPlayer player({.onScene = [](const PlayedScene&) {}});
-        QVERIFY(player.open({.labFolder = (test::LabWindow::labs() + u'/' + name).toStdString(),
-            .runtime = "simulated",
-            .timing = "classroom",
-            .part = lab::LabPart::Short}));
-        while (player.advance()) { }
-        QVERIFY(player.session().runner().isFinished() && player.session().runner().allPassed());
-        QCOMPARE(joined(player.findMissedScenes()), std::string());
     }
 
     static void laterDayOffersOneGoalAgain()

@@ -261,7 +261,7 @@ private Q_SLOTS:
         QTest::addColumn<QSize>("size");
         for (const auto& name : foundations())
             for (const auto size : {laptopSize, phoneSize})
-                if (test::isSwept(name))
+                if (test::isWholeSweep() || test::isWorkshopLab(name))
                     QTest::addRow("%s, %d", qPrintable(name), size.width()) << name << size;
     }
 

@@ -1,17 +1,10 @@
 // Tests in the real window that a finished step holds its outcome, and how the student leaves it.
-// HALAB_ALL_SCREENSHOTS=1 plays every lab, and saves each held picture.
 
 #include "app/lab_window.h"
-#include "gui/views/evidence/evidence_view.h"
 #include "gui/views/sequence/step_timeline_panel.h"
 #include "gui/workspace/panes/caption_strip.h"
 #include "support/registry.h"
 #include "support/shared_drill_runs.h"
-#include "support/sweep.h"
-
-#include <QDir>
-
-#include <map>
 
 using namespace halab;
 using namespace halab::app;
@@ -101,55 +94,6 @@ private Q_SLOTS:
         lab.pictures("moment-of-copy");
         student.click(student.find("showPresent"));
         QVERIFY(!showsCopy());
-    }
-
-    void eachFinishedStepIsHeld_data()
-    {
-        QTest::addColumn<QString>("name");
-        for (const auto& name : halab::test::guidedLabs())
-            if (name == "silence-sync" || name == "drained-together" ||
-                qEnvironmentVariableIsSet("HALAB_ALL_SCREENSHOTS"))
-                QTest::newRow(qPrintable(name)) << name;
-    }
-    void eachFinishedStepIsHeld()
-    {
-        QFETCH(const QString, name);
-        test::LabWindow lab({1366, 768});
-        test::Student student(lab.window());
-        lab.open(name);
-        const auto& view = *lab.page().topology();
-        const auto* lanes = lab.page().findChild<EvidenceView*>();
-        const auto describeLanes = [&] { return lanes->isVisible() ? lanes->accessibleDescription() : QString(); };
-        struct HeldPicture {
-            lab::SnapshotPtr snapshot;
-            TopologyState state;
-            QString lanes;
-            Time decidedAt;
-        };
-        std::map<int, HeldPicture> heldPictures; // by step
-        while (student.snapshot()->guide.currentStep >= 0) {
-            const auto index = std::size_t(student.snapshot()->guide.currentStep);
-            QVERIFY2(solveNextStep(student), student.story());
-            const auto step = student.snapshot()->guide.steps[index];
-            if (!step.outcome || step.moves)
-                continue;
-            QCOMPARE(view.snapshot(), step.outcome->snapshot);
-            heldPictures[int(index)] = {view.snapshot(), view.state(), describeLanes(), step.outcome->snapshot->now};
-            lab.picture(QString("moment-%1-%2").arg(name).arg(index + 1));
-        }
-        // One wait serves all steps. picture_truth does the same for every lab, without a window.
-        QVERIFY(waitFiveLabMinutes(lab, student));
-        for (const auto& [index, picture] : heldPictures) {
-            lab.page().guide()->reviewStep(index);
-            // "Solve it" replays the run if a step's pause was missed, so the snapshot may be another object.
-            QCOMPARE(view.snapshot()->now, picture.snapshot->now);
-            const auto &shown = view.state(), &held = picture.state;
-            QVERIFY2(shown.cards == held.cards && shown.tokens == held.tokens && shown.linkNotes == held.linkNotes &&
-                    shown.highlightedNodes == held.highlightedNodes,
-                qPrintable(QString("step %1").arg(index + 1)));
-            QCOMPARE(describeLanes(), picture.lanes);
-            QVERIFY(lab.page().findChild<StepTimelinePanel*>()->view()->shownUntil() <= picture.decidedAt);
-        }
     }
 };
 

@@ -11,7 +11,6 @@
 #include "common/node_state/state_history.h"
 #include "gui/inspector/panel/inspector_header.h"
 #include "gui/workspace/panes/node_actions.h"
-#include "lab/loading/loader.h"
 #include "lab/words/event_text.h"
 #include "support/registry.h"
 #include "support/shared_drill_runs.h"
@@ -229,27 +228,21 @@ private Q_SLOTS:
 
     static void pictureAgreesWithTheTrace_data()
     {
-        QTest::addColumn<QString>("name");
-        QTest::addColumn<int>("seed");
-        QTest::addColumn<bool>("isShort");
-        const int seedCount = std::max(1, qEnvironmentVariableIntValue("HALAB_SEEDS"));
-        for (const auto& name : test::sweptLabs()) {
-            const int count = name == "lose-one-prometheus" ? test::WanderingStudent::detourCount : 1;
-            for (int seed = 0; seed <= std::max(count, seedCount); ++seed)
-                QTest::addRow("%s, seed %d", qPrintable(name), seed) << name << seed << false;
-            const auto folder = (test::LabWindow::labs() + u'/' + name).toStdString();
-            const auto exercise =
-                lab::loadExercise(makeMachineHost()->host().disk(), folder, {}, 0, lab::LabPart::Short);
-            if (exercise && !exercise->otherParts.empty() && exercise->goal())
-                QTest::addRow("%s, short", qPrintable(name)) << name << 0 << true;
+        QTest::addColumn<test::LabVersion>("version");
+        QTest::addColumn<int>("seed"); // of the detours; 0 for none
+        const int seedCount = std::max(int(test::isWholeSweep()), qEnvironmentVariableIntValue("HALAB_SEEDS"));
+        for (const auto& version : test::sweptVersions()) {
+            const bool takesEveryDetour = version.name == "lose-one-prometheus" && version.part == lab::LabPart::Short;
+            const int count = takesEveryDetour ? test::WanderingStudent::detourCount : 0;
+            for (int seed = 0; seed <= std::max(count, version.part == lab::LabPart::Long ? seedCount : 0); ++seed)
+                QTest::addRow("%s, seed %d", version.rowName().constData(), seed) << version << seed;
         }
     }
 
     static void pictureAgreesWithTheTrace()
     {
-        QFETCH(const QString, name);
+        QFETCH(const test::LabVersion, version);
         QFETCH(const int, seed);
-        QFETCH(const bool, isShort);
         test::WanderingStudent student(seed);
         JudgedPicture picture(student);
         test::CaptionClaims captions;
@@ -266,12 +259,11 @@ private Q_SLOTS:
             return student.act(session);
         };
         test::playLab(
-            name, onSnapshot, [&](lab::Session&) { student.leave(); }, {}, beforeSecond,
-            isShort ? lab::LabPart::Short : lab::LabPart::Long);
+            version.name, onSnapshot, [&](lab::Session&) { student.leave(); }, {}, beforeSecond, version.part);
         for (const auto& problem : picture.problems())
             qWarning().noquote() << problem;
         QCOMPARE(picture.problems().size(), 0);
-        if (name == "lose-one-prometheus" && seed == 0)
+        if (version.name == "lose-one-prometheus" && version.part != lab::LabPart::Goal && seed == 0)
             QVERIFY(picture.coloredLinkCount() > 0 && picture.heldMomentCount() > 0 && captions.judgedCount() > 0);
     }
 };

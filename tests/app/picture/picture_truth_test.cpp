@@ -226,26 +226,28 @@ private Q_SLOTS:
 
     void pictureMatchesTheNodes_data()
     {
-        QTest::addColumn<QString>("name");
+        QTest::addColumn<test::LabVersion>("version");
         QTest::addColumn<int>("seed"); // of the mistakes; 0 for none
+        for (const auto& version : test::sweptVersions())
+            QTest::newRow(version.rowName().constData()) << version << 0;
         for (const auto& name : halab::test::guidedLabs()) {
-            if (test::isSwept(name))
-                QTest::newRow(qPrintable(name)) << name << 0;
             const bool isAlwaysTried =
                 QStringList{"silence-sync", "lose-one-prometheus", "split-brain", "lost-silences", "rolling-upgrade"}
                     .contains(name);
             const int first = std::max(1, qEnvironmentVariableIntValue("HALAB_SEED"));
             const int count = std::max(int(isAlwaysTried), qEnvironmentVariableIntValue("HALAB_SEEDS"));
             for (int seed = first; seed < first + count; ++seed)
-                QTest::addRow("%s with mistakes %d", qPrintable(name), seed) << name << seed;
+                QTest::addRow("%s with mistakes %d", qPrintable(name), seed) << test::LabVersion{name} << seed;
         }
-        QTest::newRow("feedback that counts, before the count begins") << "ill-pager" << 17;
+        QTest::newRow("feedback that counts, before the count begins") << test::LabVersion{"ill-pager"} << 17;
     }
 
     void pictureMatchesTheNodes()
     {
-        QFETCH(const QString, name);
+        QFETCH(const test::LabVersion, version);
         QFETCH(const int, seed);
+        const QString& name = version.name;
+        const bool expectsCardTexts = seed == 0 && version.part == lab::LabPart::Long;
         struct Report {
             lab::NodeView node;
             std::shared_ptr<std::vector<lab::Snapshot>> snapshots; ///< From the request on, after each change.
@@ -279,7 +281,7 @@ private Q_SLOTS:
             picture.history.add(events);
             if (seed == 0)
                 m_space->observe(snapshot, picture.history);
-            if (seed == 0 && m_expectedCardTexts.contains(name))
+            if (expectsCardTexts && m_expectedCardTexts.contains(name))
                 cardTexts << cardTextsOf(picture.history, snapshot);
             for (const auto& event : events) {
                 picture.timeline.onEvent(event);
@@ -324,21 +326,26 @@ private Q_SLOTS:
         test::CaptionClaims captions;
         QStringList problems;
         bool hasAsked = false;
-        test::playLab(name, onSnapshot, waitAndCompareMoments, askNodes, [&](lab::Session& session) {
-            if (!std::exchange(hasAsked, true)) // mistakes may end a challenge before its first event
-                askNodes(session);
-            for (const auto& problem : captions.findProblems(session))
-                if (problems.filter(problem).isEmpty())
-                    problems
-                        << QString("%1 s: %2").arg(seconds(session.world().now() - session.startedAt())).arg(problem);
-            return seed != 0 && mistakes.act(session);
-        });
+        test::playLab(
+            name, onSnapshot, waitAndCompareMoments, askNodes,
+            [&](lab::Session& session) {
+                if (!std::exchange(hasAsked, true)) // mistakes may end a challenge before its first event
+                    askNodes(session);
+                for (const auto& problem : captions.findProblems(session))
+                    if (problems.filter(problem).isEmpty())
+                        problems << QString("%1 s: %2")
+                                        .arg(seconds(session.world().now() - session.startedAt()))
+                                        .arg(problem);
+                return seed != 0 && mistakes.act(session);
+            },
+            version.part);
         QVERIFY2(problems.isEmpty(), qPrintable(problems.join('\n') + "\nafter " + mistakes.log()));
-        QVERIFY(seed != 0 || name != "lose-one-prometheus" || captions.judgedCount() > 0);
+        QVERIFY(seed != 0 || name != "lose-one-prometheus" || version.part == lab::LabPart::Goal ||
+            captions.judgedCount() > 0);
         if (seed == 0)
             m_space->verifyLab(name);
         cardTexts.removeDuplicates();
-        for (const auto& pattern : m_expectedCardTexts.values(seed == 0 ? name : QString()))
+        for (const auto& pattern : m_expectedCardTexts.values(expectsCardTexts ? name : QString()))
             QVERIFY2(!cardTexts.filter(QRegularExpression(pattern)).isEmpty(),
                 qPrintable(pattern + " in " + cardTexts.join("; ")));
         QVERIFY(comparedCount > 0);

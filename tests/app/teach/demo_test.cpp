@@ -37,10 +37,12 @@ class DemoTest : public QObject {
     static QString folderOf(const QString& name) { return test::LabWindow::labs() + u'/' + name; }
     static QStringList labNames() { return halab::test::guidedLabs(); }
 
-    static Result<QList<SceneFrame>> recordFrames(const QString& folder)
+    static Result<QList<SceneFrame>> recordFrames(const QString& folder, lab::LabPart part = lab::LabPart::Long)
     {
+        auto options = optionsFor(folder);
+        options.part = part;
         SlideRecorder recorder;
-        HALAB_TRY(recorder.open(optionsFor(folder)));
+        HALAB_TRY(recorder.open(options));
         while (recorder.advance()) { }
         if (const auto missed = recorder.findMissedScenes(); !missed.empty() && recorder.frames())
             return fail(ErrorKind::NotFound, missed.front());
@@ -136,23 +138,24 @@ private Q_SLOTS:
 
     void scenesSuitAnAudience_data()
     {
-        QTest::addColumn<QString>("folder");
-        for (const auto& name : test::sweptLabs())
-            QTest::newRow(qPrintable(name)) << folderOf(name);
+        QTest::addColumn<test::LabVersion>("version");
+        for (const auto& version : test::sweptVersions())
+            if (version.part != lab::LabPart::Goal) // it has no demo of its own
+                QTest::newRow(version.rowName().constData()) << version;
     }
 
     void scenesSuitAnAudience()
     {
         constexpr qsizetype scenesMax = 26;
         constexpr std::size_t largeNodesMax = 6;
-        QFETCH(const QString, folder);
-        const auto frames = recordFrames(folder);
+        QFETCH(const test::LabVersion, version);
+        const auto frames = recordFrames(version.folder(), version.part);
         QVERIFY2(frames.has_value(), frames ? "" : frames.error().message.c_str());
         QVERIFY(frames->size() <= scenesMax);
         QCOMPARE(frames->first().scene.kind, Kind::Opening);
         QCOMPARE(frames->last().scene.kind, Kind::Summary);
-        QFile notes(folder + "/notes.md");
-        auto unusedNotes = notes.open(QIODevice::ReadOnly)
+        QFile notes(version.folder() + "/notes.md"); // has the notes of all versions
+        auto unusedNotes = version.part == lab::LabPart::Long && notes.open(QIODevice::ReadOnly)
             ? LessonNotes::parseMarkdown(QString::fromUtf8(notes.readAll()))
             : LessonNotes::Sections();
         SceneView view;
@@ -166,7 +169,9 @@ private Q_SLOTS:
             view.showFrame(frame);
             auto found = findUnreadableTexts(
                 view, hasStoryboard || (frame.snapshot->nodes.size() <= largeNodesMax && !isChallenge));
-            if (hasStoryboard && frame.scene.notes.empty())
+            const bool isOfGoal = // like a challenge, a goal has no storyboard
+                frame.scene.step >= 0 && frame.snapshot->guide.steps.at(std::size_t(frame.scene.step)).moves;
+            if (hasStoryboard && !isOfGoal && frame.scene.notes.empty())
                 found << "it has no notes";
             for (const auto& text : {frame.scene.lead, frame.scene.caption})
                 if (text != frame.snapshot->guide.title) // a title may be an imperative

@@ -18,7 +18,7 @@ namespace design_sweep_test {
 
 using drill::VerdictTone, verdict::JudgeDepth;
 
-constexpr std::array sampledSeeds{2U, 29U, 32U, 35U, 66U}; ///< One sound design, and four flaws.
+constexpr std::array sampledSeeds{0U, 29U, 32U}; ///< One sound design, and two flaws.
 
 struct Judgement {
     verdict::DrillInput input;

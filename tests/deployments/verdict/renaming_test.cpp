@@ -3,6 +3,7 @@
 
 #include "export/filled_secrets.h"
 #include "support/registry.h"
+#include "support/sweep.h"
 #include "verdict/export_trial.h"
 
 #include <random>
@@ -84,7 +85,7 @@ private Q_SLOTS:
         QTest::addColumn<unsigned>("firstSeed");
         unsigned seed = qEnvironmentVariable("HALAB_SEED", "1").toUInt();
         for (const auto& target : exports::exportTargets())
-            QTest::newRow(std::string(target.name).c_str()) << std::exchange(seed, seed + 1000);
+            addSampledRow(target.name.data(), std::exchange(seed, seed + 1000));
     }
     static void namesChangeNoVerdict()
     {

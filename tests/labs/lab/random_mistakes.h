@@ -4,24 +4,20 @@
 // HALAB_SEEDS sets the number of seeds, and HALAB_SEED the first one.
 
 #include "lab/runner/runner.h"
-#include "student.h"
+#include "student_script.h"
 
 namespace halab::test::lab::any_way {
 
-/// Adds a data row for each selected lab and each seed.
-inline void addLabRows(const std::function<bool(const std::string& id)>& isIncluded)
+/// Adds a data row for each version and each seed.
+inline void addLabRows(const QList<LabVersion>& versions = sweptVersions())
 {
-    QTest::addColumn<QString>("lab");
+    QTest::addColumn<LabVersion>("version");
     QTest::addColumn<int>("seed");
     const int first = std::max(1, qEnvironmentVariableIntValue("HALAB_SEED"));
     const int seeds = std::max(1, qEnvironmentVariableIntValue("HALAB_SEEDS"));
-    const auto machine = halab::makeMachineHost();
-    for (const auto& lab : halab::lab::listExercises(machine->host().disk(), sourceFolder() + "/labs")) {
-        const auto name = lab.folder.substr(lab.folder.rfind('/') + 1);
-        for (int seed = first; seed < first + seeds && isIncluded(name); ++seed)
-            QTest::newRow(qPrintable(QString("%1, seed %2").arg(QString::fromStdString(name)).arg(seed)))
-                << QString::fromStdString(lab.folder) << seed;
-    }
+    for (const auto& version : versions)
+        for (int seed = first; seed < first + seeds; ++seed)
+            QTest::addRow("%s, seed %d", version.rowName().constData(), seed) << version << seed;
 }
 
 /// Verifies that “Try this step again”, followed by the right commands, earns all points of the step.
@@ -42,6 +38,7 @@ inline void playWithMistakes(StudentRun& run, int seed)
     MistakeGenerator mistakes{std::uint64_t(seed)};
     std::string commandLog;
     while (run.stepIndex() >= 0 && !QTest::currentTestFailed()) {
+        QVERIFY(run.runUntil([&] { return !run->runner().isPreparing(); }, std::chrono::minutes{10}));
         const int step = run.stepIndex();
         commandLog += "\n" + run.stepSpec().id + ": ";
         commandLog += mistakes.makeMistakes(run); // this may complete the step
@@ -64,14 +61,11 @@ inline void playWithMistakes(StudentRun& run, int seed)
 /// Plays the lab and seed of the current data row from addLabRows().
 inline void playCurrentRow(const std::string& runtime)
 {
-    QFETCH(QString, lab);
-    QFETCH(int, seed);
-    StudentRun run({.labFolder = lab.toStdString(),
-        .runtime = runtime,
-        .timing = "classroom",
-        .speed = 10,
-        .headless = true,
-        .solveCounts = true});
+    QFETCH(const LabVersion, version);
+    QFETCH(const int, seed);
+    auto options = courseLabOptions(version);
+    options.runtime = runtime;
+    StudentRun run(options);
     playWithMistakes(run, seed);
 }
 

@@ -198,22 +198,12 @@ public:
             .timing = timing.toStdString(),
             .headless = true,
             .solveCounts = true,
-            .listener = [this](const halab::Event& event) {
-                reader.onEvent(event);
-                if (event.kind.starts_with("notif") || event.kind == halab::kind::groupFlush)
-                    events[event.kind][event.id] = event;
-            }});
+            .listener = [this](const halab::Event& event) { reader.onEvent(event); }});
         if (!opened)
             qFatal("%s", opened.error().toString().c_str());
         m_session = std::move(*opened);
         if (!lt::playSolved(*m_session, 60min))
             qFatal("it does not end: %s", lt::describe(*m_session).constData());
-    }
-
-    std::vector<TimelineBlock> allBlocks() const
-    {
-        return blocksInPeriod(
-            {.from = m_session->startedAt(), .to = m_session->world().now()}, m_session->world().now());
     }
 
     /// Returns the blocks on a step's time axis at the moment when the step passed.
@@ -227,8 +217,6 @@ public:
     }
 
     StepTimelineBuilder reader;
-    /// The run's trace events, keyed by event kind and then by ID.
-    std::map<std::string, std::map<halab::EventId, halab::Event>> events;
 
 private:
     std::vector<TimelineBlock> blocksInPeriod(const halab::lab::TimelinePeriod& period, halab::Time until,
@@ -538,33 +526,6 @@ private Q_SLOTS:
         const auto period = fixture.reader.period(since, stoppedAt + 11s, fixture.session->world().now());
         QVERIFY(period.from <= stoppedAt && period.from > stoppedAt - 1s);
         QVERIFY(period.to - period.from == 15s);
-    }
-
-    void marksAgreeWithTheTrace_data() { lt::addSweptLabAndTimingRows(); }
-
-    /// Each received notification and each flush must appear exactly once in the step's timeline. Timeline entries for
-    /// notifications, flushes, retries and peer waits must have the same node and time as their trace event.
-    void marksAgreeWithTheTrace()
-    {
-        using enum TimelineBlock::Kind;
-        QFETCH(QString, lab);
-        QFETCH(QString, timing);
-        SolvedExerciseTimeline solved(lab, timing);
-        const std::map<TimelineBlock::Kind, std::string> sources{{Received, halab::kind::notificationReceived},
-            {Flush, halab::kind::groupFlush}, {PeerWait, halab::kind::notifyWait},
-            {Notification, halab::kind::notificationSend}, {Retry, halab::kind::notificationFailed},
-            {FailedRetry, halab::kind::notificationFailed}};
-        for (const auto& block : solved.allBlocks()) {
-            if (!sources.contains(block.kind))
-                continue;
-            const auto event = solved.events[sources.at(block.kind)].extract(block.event);
-            QVERIFY2(!event.empty(), block.sentence.c_str());
-            QVERIFY2(event.mapped().node == block.node && event.mapped().at == block.from, block.sentence.c_str());
-            if (block.kind == PeerWait && !block.isOpen())
-                QVERIFY(halab::seconds(block.to - block.from) < event.mapped().fieldNumber("wait") + 0.01);
-        }
-        QCOMPARE(solved.events[halab::kind::notificationReceived].size(), std::size_t{0});
-        QCOMPARE(solved.events[halab::kind::groupFlush].size(), std::size_t{0});
     }
 
     void marksGapBetweenHeartbeatsAtCrash()

@@ -52,7 +52,7 @@ inline bool advanceToStep(halab::lab::Session& session, const std::string& step)
     const auto& runner = session.runner();
     int lastSolvedStep = -1;
     const auto solveUntilReached = [&] {
-        if (!runner.isReady() || session.isSolving() || !runner.step())
+        if (!runner.isReady() || session.isSolving() || !runner.step() || runner.isPreparing())
             return false;
         if (runner.step()->id == step)
             return true;

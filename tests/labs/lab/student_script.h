@@ -5,6 +5,7 @@
 #include "base/yaml.h"
 #include "lab/runner/solver.h"
 #include "lab/student.h"
+#include "support/sweep.h"
 
 namespace halab::test::lab {
 
@@ -41,6 +42,13 @@ inline halab::lab::SessionOptions courseLabOptions(const QString& lab, const std
         .speed = 10,
         .headless = true,
         .solveCounts = true};
+}
+
+inline halab::lab::SessionOptions courseLabOptions(const LabVersion& version)
+{
+    auto options = courseLabOptions(version.name);
+    options.part = version.part;
+    return options;
 }
 
 } // namespace halab::test::lab

@@ -87,7 +87,7 @@ private Q_SLOTS:
         QTest::addColumn<QString>("folder");
         const auto machine = halab::makeMachineHost();
         for (const auto& lab : halab::lab::listExercises(machine->host().disk(), lt::sourceFolder() + "/labs"))
-            if (!lab.isChallenge && halab::test::isSwept(lab.folder.c_str()))
+            if (!lab.isChallenge && halab::test::sweptLabs().contains(lab.id.c_str()))
                 QTest::newRow(lab.id.c_str()) << QString::fromStdString(lab.folder);
     }
 

@@ -30,8 +30,8 @@ public:
                 fs::create_directories(m_base + machine + folder);
         fs::create_directory_symlink("first", root());
         fs::create_directory(m_base + "/bin");
-        for (const char* name : {"amtool", "apt", "curl", "docker", "groupadd", "id", "promtool", "runuser", "sleep",
-                 "ssh", "sudo", "sysctl", "systemctl", "timeout", "useradd"})
+        for (const char* name : {"amtool", "apt", "curl", "docker", "groupadd", "id", "promtool", "runuser", "seq",
+                 "sleep", "ssh", "sudo", "sysctl", "systemctl", "timeout", "useradd"})
             fs::create_symlink(sourceFolder().toStdString() + "/tests/deployments/pairing/rollout/stand_in.sh",
                 m_base + "/bin/" + name);
     }

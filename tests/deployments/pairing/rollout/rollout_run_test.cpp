@@ -206,34 +206,31 @@ private Q_SLOTS:
         QCOMPARE(findChangedPaths(m_machines->snapshot("second"), before), "");
     }
 
-    static void testSaysWhatTheCountersShow_data()
-    {
-        QTest::addColumn<QStringList>("counters"); // Those that the test alert raises from 0 to 1.
-        QTest::addColumn<bool>("isMuted");
-        QTest::addColumn<QString>("failure");
-        const QString begun = "notifications_total", ended = "notification_requests_total";
-        QTest::newRow("accepted") << QStringList{begun, ended} << false << "";
-        QTest::newRow("the receiver hangs") << QStringList{begun} << false << "has not answered";
-        QTest::newRow("the receiver refuses")
-            << QStringList{begun, ended, "notification_requests_failed_total"} << false << "could not deliver";
-        QTest::newRow("nothing is sent") << QStringList() << false << "has sent nothing";
-        QTest::newRow("silenced") << QStringList() << true << "mutes the test alert";
-    }
+    /// The cases share one rollout, which takes seconds.
     void testSaysWhatTheCountersShow()
     {
-        QFETCH(const QStringList, counters);
-        QFETCH(const bool, isMuted);
-        QFETCH(const QString, failure);
+        struct Case {
+            std::vector<std::string> counters; ///< Those that the test alert raises from 0 to 1.
+            std::string failure;
+            bool isMuted = false;
+        };
+        const std::string begun = "notifications_total", ended = "notification_requests_total";
         install("units", 1, true);
         QCOMPARE(runSteps(changeFiles(false)), "");
-        std::string metrics;
-        for (const QString& name : counters)
-            metrics += "alertmanager_" + name.toStdString() + "{integration=\"webhook\"} 1\n";
-        m_machines->write("", "counters", metrics);
-        if (isMuted)
-            m_machines->write("", "muted", "");
-        const std::string output = runScript("test alertname=Test");
-        QVERIFY2(output.empty() == failure.isEmpty() && output.contains(failure.toStdString()), output.c_str());
+        for (const auto& [counters, failure, isMuted] :
+            std::vector<Case>{{{begun, ended}, ""}, {{begun}, "has not answered"},
+                {{begun, ended, "notification_requests_failed_total"}, "could not deliver"}, {{}, "has sent nothing"},
+                {{}, "mutes the test alert", true}}) {
+            std::filesystem::remove(m_machines->pathOn("second", "/.state/test-alert"));
+            std::string metrics;
+            for (const std::string& name : counters)
+                metrics += "alertmanager_" + name + "{integration=\"webhook\"} 1\n";
+            m_machines->write("", "counters", metrics);
+            if (isMuted)
+                m_machines->write("", "muted", "");
+            const std::string output = runScript("test alertname=Test");
+            QVERIFY2(output.empty() == failure.empty() && output.contains(failure), (failure + ": " + output).c_str());
+        }
     }
 
     void syncNamesAnEditThatIsNotInstalled()

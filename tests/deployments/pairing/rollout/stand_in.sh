@@ -132,6 +132,7 @@ ssh) run_ssh "$@" ;;
 systemctl) run_systemctl "$@" ;;
 docker) run_docker "$@" ;;
 curl) print_metrics ;;
+seq) command -p seq "$@" | sed -n '1p;$p' | uniq ;; # nothing changes while a loop waits, so two rounds tell all
 runuser) shift 3 && exec "$@" ;;
 useradd | groupadd) for last; do :; done && echo "$last" >>"$state/accounts" ;;
 id) case $1 in -*) command -p id "$@" ;; *) [ "$1" = root ] || grep -qx "$1" "$state/accounts" ;; esac ;;

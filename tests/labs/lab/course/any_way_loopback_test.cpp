@@ -10,9 +10,8 @@ class AnyWayLoopbackTest : public QObject {
 private Q_SLOTS:
     void finishesExerciseDespiteMistakes_data()
     {
-        const bool allLabs = qEnvironmentVariable("HALAB_LABS") == u"all";
-        halab::test::lab::any_way::addLabRows(
-            [allLabs](const auto& lab) { return allLabs || lab == "silence-sync" || lab == "half-a-reload"; });
+        const QList<halab::test::LabVersion> sample{{"silence-sync"}, {"half-a-reload"}};
+        halab::test::lab::any_way::addLabRows(qgetenv("HALAB_LABS") == "all" ? halab::test::sweptVersions() : sample);
     }
     void finishesExerciseDespiteMistakes() { halab::test::lab::any_way::playCurrentRow("loopback"); }
 };

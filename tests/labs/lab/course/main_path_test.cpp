@@ -1,198 +1,81 @@
-// Tests the short versions of the labs on the main path: their shape, their goals, and what is stored of them.
+// Solves each lab of the main path once, as students get it. At each step, the rules in ../rules try what a student
+// could do instead. A whole sweep adds the long version of every lab. HALAB_SEED changes the random choices.
+//
+//     test_lab main_path followsTheRules:watchdog/short
 
-#include "lab/loading/course.h"
-#include "lab/recording/recording_summary.h"
-#include "lab/student.h"
-#include "lab/student_script.h"
+#include "lab/recording/recording_helpers.h"
+#include "lab/rules/absence_checks.h"
+#include "lab/rules/demonstrations.h"
+#include "lab/rules/idle_student.h"
+#include "lab/rules/near_misses.h"
+#include "lab/rules/repair_mutants.h"
+#include "lab/rules/solved_run.h"
+#include "lab/rules/wrong_actions.h"
+#include "lab/runner/lab_drill_cache.h"
+#include "support/nonsense_language.h"
 #include "support/registry.h"
-#include "support/shared_drill_runs.h"
-#include "support/sweep.h"
 
-#include <algorithm>
-
-namespace main_path_test {
+#include <QScopeGuard>
 
 namespace lt = halab::test::lab;
-using namespace halab::lab;
-using namespace std::chrono_literals;
-
-CourseTrack loadMainPath()
-{
-    const auto course = loadCourse(halab::makeMachineHost()->host().disk(), lt::sourceFolder() + "/labs");
-    return *std::ranges::find_if(course.tracks, &CourseTrack::isMainPath);
-}
-
-/// Adds a row for each lab after the prologue. The goals of the workshop's two exercises are parts of their own.
-void addLabsWithGoal()
-{
-    QTest::addColumn<QString>("name");
-    QTest::addColumn<int>("part");
-    const auto items = loadMainPath().days.front();
-    for (std::size_t i = 1; i < items.size(); ++i)
-        if (halab::test::isSwept(items[i].lab.c_str()))
-            QTest::newRow(items[i].lab.c_str())
-                << QString::fromStdString(items[i].lab) << int(i <= 2 ? LabPart::Goal : LabPart::Short);
-}
-
-SessionOptions optionsOf(const QString& name, LabPart part)
-{
-    auto options = lt::courseLabOptions(name);
-    options.part = part;
-    return options;
-}
-
-bool reachGoal(const lt::StudentRun& run)
-{
-    return lt::advanceToStep(*run, run->exercise().steps.back().id) &&
-        run.runUntil([&] { return !run->runner().isPreparing(); }, 10min);
-}
-
-bool solveToEnd(lt::StudentRun& run)
-{
-    if (!reachGoal(run))
-        return false;
-    (void)run->solveStep();
-    return run.runUntil([&] { return run->runner().isFinished(); }, 30min) && run->runner().allPassed();
-}
 
 class MainPathTest : public QObject {
     Q_OBJECT
 
+    static std::uint64_t digestOfSolvedRun(const halab::lab::SessionOptions& options, bool usesNonsense)
+    {
+        const auto restore = qScopeGuard([cache = halab::lab::labDrillCache()] {
+            halab::test::useNonsenseLanguage(false);
+            halab::lab::setLabDrillCache(cache);
+        });
+        halab::test::useNonsenseLanguage(usesNonsense);
+        if (usesNonsense)
+            halab::lab::setLabDrillCache(nullptr);
+        lt::SolvedRun solved(options);
+        solved.play();
+        return solved.session().world().trace().digest();
+    }
+
+    /// The same seed must give the same trace without a recording, without cached drills, and with nonsense for every
+    /// translated text. The solution must also pass with the seed 6, and with HALAB_SEEDS=200 up to 199.
+    static void verifySeeds(halab::lab::Session& solved, halab::lab::SessionOptions options)
+    {
+        const auto digest = solved.world().trace().digest();
+        QCOMPARE(digestOfSolvedRun(options, true), digest);
+        const auto& exercise = solved.exercise();
+        const bool gossips = exercise.id != "why-two" && // only gossip is random
+            std::ranges::contains(exercise.nodes, halab::lab::NodeKind::Alertmanager, &halab::lab::NodeSpec::kind);
+        const auto end = std::max(7, qEnvironmentVariableIntValue("HALAB_SEEDS"));
+        for (options.seed = 6; std::cmp_less(options.seed, end); ++options.seed)
+            QVERIFY(digestOfSolvedRun(options, false) != digest || !gossips || options.seed == exercise.seed);
+    }
+
 private Q_SLOTS:
-    static void initTestCase() { halab::test::shareDrillRuns(); }
-
-    static void hasTwelveLabsInAboutNinetyMinutes()
+    static void followsTheRules_data() { halab::test::addSweptLabRows(); }
+    static void followsTheRules()
     {
-        const auto items = loadMainPath().days.front();
-        QCOMPARE(items.size(), 13U);
-        int minutes = 0;
-        for (const auto& item : items)
-            minutes += item.minutes;
-        QVERIFY2(minutes >= 80 && minutes <= 100, std::to_string(minutes).c_str());
-    }
-
-    static void labIsShortAndEndsWithGoalAndCard_data() { addLabsWithGoal(); }
-    static void labIsShortAndEndsWithGoalAndCard()
-    {
-        QFETCH(const QString, name);
-        QFETCH(const int, part);
-        const lt::StudentRun run(optionsOf(name, LabPart::Short));
-        const auto& exercise = run->exercise();
-        QVERIFY(exercise.steps.size() <= 5 && !exercise.card.runs.empty());
-        QVERIFY(
-            LabPart(part) == LabPart::Goal ? exercise.otherParts.contains(LabPart::Goal) : exercise.goal() != nullptr);
-        for (const auto& step : exercise.steps) // a prediction has no answer that the screen could show
-            for (const auto& check : step.checks)
-                QVERIFY2(
-                    LabPart(part) == LabPart::Goal || step.kind.isPrediction || check.predicate->questions().empty(),
-                    check.id.c_str());
-    }
-
-    static void goalIsNotReachedWithoutMove_data() { addLabsWithGoal(); }
-    static void goalIsNotReachedWithoutMove()
-    {
-        QFETCH(const QString, name);
-        QFETCH(const int, part);
-        lt::StudentRun run(optionsOf(name, LabPart(part)));
-        QVERIFY(reachGoal(run));
-        for (int test = 0; test < 2 && !run.stepSpec().play.empty(); ++test) { // the first must not help the second
-            QVERIFY(run->play());
-            run.runFor(1s);
-            QVERIFY(run.runUntil([&] { return !run->snapshot().guide.playing; }, 10min));
-            QVERIFY(run.runUntil([&] { return run->runner().hasFailed(); }, 1min));
-            QVERIFY(!run->runner().isFinished());
-        }
-        run.runFor(20s);
-        QVERIFY(!run->runner().isFinished());
-        QCOMPARE(run->snapshot().guide.goalMoves()->count, 0);
-        QVERIFY(solveToEnd(run));
-        const auto moves = *run->snapshot().guide.goalMoves();
-        QCOMPARE(moves.count, run->exercise().goal()->challenge->fewest);
-        QVERIFY(moves.wayCount == 0 || moves.foundWay >= 0);
-    }
-
-    static void recordingKeepsItsPart_data() { addLabsWithGoal(); }
-    static void recordingKeepsItsPart()
-    {
-        QFETCH(const QString, name);
-        QFETCH(const int, part);
-        auto options = optionsOf(name, LabPart(part));
-        options.records = true;
-        options.timing = "workshop";
-        lt::StudentRun run(options);
-        QVERIFY(solveToEnd(run));
-        const auto summary = summarizeRecording(readRecording(run->recording({}).value()).value()).value();
-        QVERIFY(summary.matchesRecordedResult);
-        QCOMPARE(summary.guide.steps.size(), run->exercise().steps.size());
-        QCOMPARE(summary.guide.score, 100);
-    }
-
-    static void reviewHasOtherNames_data() { addLabsWithGoal(); }
-    static void reviewHasOtherNames()
-    {
-        QFETCH(const QString, name);
-        auto options = optionsOf(name, LabPart::Review);
-        options.timing = "workshop";
-        options.seed = std::uint64_t(name.size());
-        lt::StudentRun run(options);
-        QCOMPARE(run->exercise().steps.size(), 1U);
-        QVERIFY(!run->exercise().node("prometheus-1") && !run->exercise().node("alertmanager-1"));
-        QVERIFY(solveToEnd(run));
-    }
-
-    static void undoTakesBackOnlyTheLastMove()
-    {
-        lt::StudentRun run(optionsOf("watchdog", LabPart::Short));
-        QVERIFY(reachGoal(run));
-        const int score = run->runner().score();
-        QVERIFY(lt::act(*run, "stop", "alertmanager-1") && lt::act(*run, "kill", "alertmanager-2"));
-        QVERIFY(run.restartWith(&LessonController::undoMove));
-        run.runFor(2s);
-        const auto snapshot = run->snapshot();
-        QCOMPARE(snapshot.guide.goalMoves()->count, 1);
-        QCOMPARE(snapshot.node("alertmanager-1")->state, NodeState::Stopped);
-        QCOMPARE(snapshot.node("alertmanager-2")->state, NodeState::Running);
-        QCOMPARE(snapshot.guide.score, score);
-    }
-
-    static void halfDoneRunContinuesInItsPart_data()
-    {
-        QTest::addColumn<int>("part");
-        QTest::newRow("long") << int(LabPart::Long);
-        QTest::newRow("short") << int(LabPart::Short);
-    }
-    static void halfDoneRunContinuesInItsPart()
-    {
-        QFETCH(const int, part);
-        const lt::StudentRun first(optionsOf("three-ways-to-leave", LabPart(part)));
-        QVERIFY(lt::advanceToStep(*first, "sleep"));
-        const auto saved = toJson(captureSavedRun(first->snapshot().guide, "classroom"));
-        QCOMPARE(saved.contains("part"), LabPart(part) != LabPart::Long); // as release 1.6 wrote it
-
-        auto options =
-            optionsOf("three-ways-to-leave", LabPart(part) == LabPart::Long ? LabPart::Short : LabPart::Long);
-        options.resume = parseSavedRun(saved).value();
-        lt::StudentRun second(options);
-        QVERIFY(second.runUntil([&] { return second->runner().isReady() && !second->isResuming(); }, 10min));
-        QCOMPARE(second.stepSpec().id, "sleep");
-        QCOMPARE(second->runner().score(), first->runner().score());
-        QVERIFY(solveToEnd(second));
-    }
-
-    static void studentWaitsForThePreparation()
-    {
-        const lt::StudentRun run(optionsOf("three-ways-to-leave", LabPart::Short));
-        QVERIFY(run.runUntil([&] { return run->runner().isPreparing(); }, 10min));
-        QVERIFY(!lt::act(*run, "stop", "alertmanager-1"));
-        QVERIFY(run.runUntil([&] { return !run->runner().isPreparing(); }, 1min));
-        QVERIFY(run->snapshot().guide.obstacles.empty());
-        QVERIFY(lt::act(*run, "stop", "alertmanager-1"));
-        QVERIFY(run.runUntil([&] { return run.stepIndex() == 1; }, 1min));
+        QFETCH(const halab::test::LabVersion, version);
+        const auto options = lt::courseLabOptions(version);
+        auto recorded = options;
+        recorded.records = true;
+        halab::Random random(qEnvironmentVariable("HALAB_SEED", "1").toULongLong());
+        const lt::StudentRun ahead(options);
+        lt::SolvedRun solved(recorded);
+        solved.play([&](lt::StudentRun& run) {
+            lt::verifyWaitingPassesNothing(run);
+            lt::verifyGoalNeedsMove(run);
+            lt::verifyNearMisses(run);
+            lt::verifyAbsenceNeedsRunningNodes(run);
+            lt::verifyWrongCommands(run, options, random);
+            lt::verifyWrongAnswers(run);
+            lt::verifyReversedMistake(run, random);
+            lt::verifyRepairMutants(run, random);
+            lt::verifyDemonstration(run, *ahead);
+        });
+        lt::recorded::verifyRegradeMatchesRun(solved.session());
+        verifySeeds(solved.session(), options);
     }
 };
 
-} // namespace main_path_test
-
-using main_path_test::MainPathTest;
 HALAB_TEST(MainPathTest, "main_path")
 #include "main_path_test.moc"

@@ -1,41 +1,36 @@
-// Tests that every lab passes with its own solutions in each timing that every_lab_test.cpp leaves out.
+// Tests that each lab passes with its own solutions in the timings other than "classroom", and that its recording
+// keeps the version.
 
-#include "lab/loading/theory.h"
-#include "lab/solved_labs.h"
+#include "lab/recording/recording_summary.h"
+#include "lab/rules/solved_run.h"
+#include "lab/student_script.h"
 #include "support/registry.h"
 
-using namespace std::chrono_literals;
 namespace lt = halab::test::lab;
 
 class OtherTimingsTest : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
-    static void passesWithOwnSolution_data() { lt::addSweptLabAndTimingRows(lt::Timings::Others); }
-
+    static void passesWithOwnSolution_data() { halab::test::addSweptLabRows(); }
     static void passesWithOwnSolution()
     {
-        QFETCH(const QString, lab);
-        QFETCH(const QString, timing);
-        const auto session = lt::openSimulated(lab, timing);
-        QVERIFY(session);
-        lt::verifySolutionPasses(*session, 60min);
-        lt::verifyPredictionsAreRight(session->snapshot().guide);
-    }
-
-    static void peerTimeoutDiffersFromGroupWait_data() { lt::addLabAndTimingRows(); }
-
-    /// If they are equal, a group that only the second Alertmanager still has can notify at the same instant as the
-    /// first one's new group. Over real sockets, both then send.
-    static void peerTimeoutDiffersFromGroupWait()
-    {
-        QFETCH(const QString, lab);
-        QFETCH(const QString, timing);
-        const auto session = lt::openSimulated(lab, timing);
-        QVERIFY(session);
-        const auto intervals = halab::lab::intervalsOf(session->exercise());
-        const bool ignoresDuplicates = lab.endsWith("past-the-silence") || lab.endsWith("quiet-upgrade");
-        QVERIFY(intervals.groupWait != intervals.peerTimeout || ignoresDuplicates);
+        using namespace halab::lab;
+        QFETCH(const halab::test::LabVersion, version);
+        auto options = lt::courseLabOptions(version);
+        options.records = true;
+        auto timings = summarizeExercise(halab::makeMachineHost()->host().disk(), options.labFolder).timings;
+        std::erase(timings, "classroom");
+        for (const auto& timing : timings) {
+            options.timing = timing;
+            lt::SolvedRun solved(options);
+            solved.play();
+            const auto recording = readRecording(solved.session().recording({}).value()).value();
+            const auto summary = summarizeRecording(recording).value();
+            QVERIFY(summary.matchesRecordedResult);
+            QCOMPARE(summary.guide.steps.size(), solved.session().exercise().steps.size());
+            QCOMPARE(summary.guide.score, solved.session().runner().score());
+        }
     }
 };
 

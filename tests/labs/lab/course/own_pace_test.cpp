@@ -1,6 +1,6 @@
 // Plays each lab as a student who begins each step at a random moment, and who picks a random replica where the step
 // leaves the choice. Every step must pass, and its counts must match what the receiver has recorded. HALAB_SEED sets
-// the seed.
+// the seed. The commands of the solution must never get negative feedback.
 
 #include "cluster/nodes/kinds.h"
 #include "host/vocabulary.h"
@@ -50,17 +50,36 @@ class OwnPaceTest : public QObject {
         }
     }
 
+    /// Returns the first guide text that says the student did something wrong, such as a failed check or an unrequested
+    /// fault. Returns an empty string if there is none.
+    static std::string negativeFeedback(const Session& session)
+    {
+        const auto guide = session.runner().view();
+        if (guide.currentStep < 0)
+            return {};
+        for (const auto& check : guide.steps.at(std::size_t(guide.currentStep)).checks) {
+            if (check.verdict == halab::lab::ExerciseVerdict::Fail || check.text.contains("this step again"))
+                return check.id + ": " + check.text;
+        }
+        const auto blamesStudent = [](const auto& obstacle) {
+            return obstacle.repairAction.empty() || obstacle.text.ends_with("ask for that.");
+        };
+        const auto found = std::ranges::find_if(guide.obstacles, blamesStudent);
+        return found == guide.obstacles.end() ? std::string() : found->text;
+    }
+
 private Q_SLOTS:
-    static void passesWheneverTheStudentActs_data() { lt::addSweptLabAndTimingRows(); }
+    static void passesWheneverTheStudentActs_data() { halab::test::addSweptLabRows(); }
     static void passesWheneverTheStudentActs()
     {
-        QFETCH(const QString, lab);
+        QFETCH(const halab::test::LabVersion, version);
         halab::Random random(qEnvironmentVariable("HALAB_SEED", "1").toULongLong());
-        const auto run = lt::openSimulated(lab, "classroom");
+        const auto run = Session::open(lt::courseLabOptions(version)).value();
         const auto& runner = run->runner();
         QVERIFY(run->world().runUntil([&] { return runner.isReady(); }, 5min));
         while (const auto* step = runner.step()) {
             const auto hasEnded = [&] { return runner.step() != step; };
+            QVERIFY(run->world().runUntil([&] { return !runner.isPreparing(); }, 10min));
             if (!runner.dependsOnTime()) // otherwise the lab pauses for the student
                 run->world().runUntil(hasEnded, random.below(10'000) * 1ms);
             using Action = halab::lab::Action;
@@ -70,6 +89,28 @@ private Q_SLOTS:
                 (void)lt::performAsStudent(*run, chooseReplica(*run, random));
             QVERIFY2(run->world().runUntil(hasEnded, 10min), lt::describe(*run).constData());
             verifyCounts(*run, *step);
+        }
+    }
+
+    static void rightCommandsGetNoNegativeFeedback_data() { halab::test::addSweptLabRows(); }
+    static void rightCommandsGetNoNegativeFeedback()
+    {
+        QFETCH(const halab::test::LabVersion, version);
+        const lt::StudentRun run(lt::courseLabOptions(version));
+        halab::lab::Solver student(
+            *run, run->runner(), run->world().host("student")->clock(),
+            [&](const std::string& text) { return lt::resolveReference(*run, text); }, halab::lab::Actor::Student);
+        const auto end = run->world().now() + 30min;
+        for (int startedStep = -1; run.stepIndex() >= 0; student.tick()) {
+            QVERIFY2(student.error().empty() && run->world().now() < end,
+                (student.error() + lt::describe(*run).toStdString()).c_str());
+            if (!student.isBusy() && run.stepIndex() > startedStep && !run->runner().isPreparing()) {
+                startedStep = run.stepIndex();
+                run.stepSpec().rounds.empty() ? student.begin(run.stepSpec().solve) : (void)run->play();
+            }
+            run.runFor(40ms); // shorter than the interval between two commands
+            const auto reproach = negativeFeedback(*run);
+            QVERIFY2(reproach.empty(), reproach.c_str());
         }
     }
 

@@ -206,8 +206,17 @@ class OwnWorkTest : public QObject {
         return out;
     }
 
+    /// Only long versions have steps after a repair.
+    static void addLabsWithRepair()
+    {
+        QTest::addColumn<QString>("lab");
+        const QStringList sample{"one-label-too-many", "half-a-reload"};
+        for (const auto& name : halab::test::isWholeSweep() ? halab::test::guidedLabs() : sample)
+            QTest::newRow(qPrintable(name)) << halab::test::LabVersion{name}.folder();
+    }
+
 private Q_SLOTS:
-    static void repeatsLoadsInTheirOrder_data() { lt::addSweptLabAndTimingRows(); }
+    static void repeatsLoadsInTheirOrder_data() { addLabsWithRepair(); }
     static void repeatsLoadsInTheirOrder()
     {
         QFETCH(const QString, lab);
@@ -267,7 +276,7 @@ private Q_SLOTS:
         QCOMPARE(second.loadedDrafts, QStringList{"draft-1"});
     }
 
-    static void continuesWithOwnEdits_data() { lt::addSweptLabAndTimingRows(); }
+    static void continuesWithOwnEdits_data() { addLabsWithRepair(); }
     static void continuesWithOwnEdits()
     {
         QFETCH(const QString, lab);

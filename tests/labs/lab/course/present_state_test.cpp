@@ -2,10 +2,8 @@
 
 #include "app/picture/caption_claims.h"
 #include "lab/loading/event_kinds.h"
-#include "lab/random_mistakes.h"
 #include "lab/solved_labs.h"
 #include "lab/student_script.h"
-#include "support/forked.h"
 #include "support/registry.h"
 
 #include <QRegularExpression>
@@ -68,7 +66,7 @@ private Q_SLOTS:
             lt::describe(*run).constData());
     }
 
-    static void everyCaptionHasClaim_data() { lt::addLabAndTimingRows(); }
+    static void everyCaptionHasClaim_data() { halab::test::addGuidedLabRows(); }
 
     static void everyCaptionHasClaim()
     {
@@ -204,32 +202,6 @@ private Q_SLOTS:
         QVERIFY(guide.steps[1].checks[0].text.contains("Try this step again"));
         QCOMPARE(guide.obstacles.size(), 1U);
         QVERIFY(guide.obstacles[0].repairAction.empty());
-    }
-
-    void recoversFromReversedMistake_data() { lt::addSweptLabAndTimingRows(); }
-
-    /// In each step that asks for an action, stops and starts a random node, and then performs the solution.
-    void recoversFromReversedMistake()
-    {
-        QFETCH(QString, lab);
-        lt::StudentRun run(lt::courseLabOptions(lab.section('/', -1)));
-        halab::Random random(qEnvironmentVariable("HALAB_SEED", "1").toULongLong());
-        for (const auto& step : run->exercise().steps) {
-            if ((!step.kind.asksForCommands || step.kind.hidesCause) && !step.challenge)
-                continue;
-            QVERIFY(lt::advanceToStep(*run, step.id));
-            auto nodes = run->snapshot().nodes;
-            std::erase_if(nodes, [](const auto& node) { return node.state != halab::lab::NodeState::Running; });
-            const auto node = nodes.at(random.below(nodes.size())).name;
-            halab::test::verifyInFork([&] {
-                const int index = run.stepIndex();
-                (void)lt::performAsStudent(*run,
-                    "{stop: " + node + "}, {wait: 8s}, {start: " + node +
-                        "}, {wait: 8s}"); // Kubernetes may start it first
-                if (run.stepIndex() == index && !run.applySolution())
-                    lt::any_way::verifyRetryEarnsFullPoints(run, step.id + ": " + node);
-            });
-        }
     }
 
     void explainsOnlyTheStudentsWay_data()

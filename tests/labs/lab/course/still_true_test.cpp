@@ -79,7 +79,7 @@ private Q_SLOTS:
         QVERIFY(session->world().runUntil([&] { return session->runner().currentStep() == 2; }, 4s));
     }
 
-    static void labsHaveNoStartPausesOrMisleadingWindows_data() { lt::addLabAndTimingRows(); }
+    static void labsHaveNoStartPausesOrMisleadingWindows_data() { halab::test::addGuidedLabRows(); }
 
     /// Checks two rules for every lab. First, no pause may trigger on the start of a step: its instruction would appear
     /// while the previous step is still on screen. Second, a check's time window must be at most 40 s or at least 10

@@ -19,14 +19,15 @@ using std::chrono::seconds;
 /// steps are skipped.
 class CarelessStudent {
 public:
-    CarelessStudent(const std::string& folder, int seed, lt::FactCheck::ClaimCounts& tally)
-        : m_random(std::uint64_t(seed) * 1000 + qChecksum(QByteArray::fromStdString(folder.substr(folder.rfind('/')))))
-        , m_session(std::move(*halab::lab::Session::open({.labFolder = folder,
+    CarelessStudent(const halab::test::LabVersion& version, int seed, lt::FactCheck::ClaimCounts& tally)
+        : m_random(std::uint64_t(seed) * 1000 + qChecksum('/' + version.name.toUtf8()))
+        , m_session(std::move(*halab::lab::Session::open({.labFolder = version.folder().toStdString(),
               .runtime = "simulated",
               .timing = "classroom",
               .seed = std::uint64_t(seed),
               .headless = true,
-              .listener = [this](const halab::Event& event) { recordStartupEvent(event); }})))
+              .listener = [this](const halab::Event& event) { recordStartupEvent(event); },
+              .part = version.part})))
         , m_factCheck(*m_session, m_trace, tally)
     {
         // The session listener receives redacted events, so subscribe to the trace directly.
@@ -44,6 +45,7 @@ public:
         const auto& runner = m_session->runner();
         m_session->world().runUntil([&] { return runner.isReady(); }, std::chrono::minutes{10});
         while (runner.step() && m_factCheck.contradictions().empty()) {
+            m_session->world().runUntil([&] { return !runner.isPreparing(); }, std::chrono::minutes{10});
             const int step = runner.currentStep();
             const auto isStepDone = [&] { return runner.currentStep() != step; };
             m_actionLog += "\n" + runner.step()->id + ":";
@@ -179,36 +181,34 @@ class MessageAccuracyTest : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
-    static void messagesMatchTraceAfterMistakes_data()
-    {
-        lt::any_way::addLabRows([](const std::string& /*id*/) { return true; });
-    }
+    static void messagesMatchTraceAfterMistakes_data() { lt::any_way::addLabRows(); }
 
     void messagesMatchTraceAfterMistakes()
     {
-        QFETCH(const QString, lab);
+        QFETCH(const halab::test::LabVersion, version);
         QFETCH(const int, seed);
-        CarelessStudent student(lab.toStdString(), seed, m_tally);
+        CarelessStudent student(version, seed, m_tally);
         student.play(2);
         QVERIFY2(student.mismatchReport().empty(), student.mismatchReport().c_str());
     }
 
     static void explainsOutcomeOfEachPrediction_data()
     {
-        QTest::addColumn<QString>("lab");
+        QTest::addColumn<halab::test::LabVersion>("version");
         const auto machine = halab::makeMachineHost();
-        for (const auto& lab : halab::lab::listExercises(machine->host().disk(), lt::sourceFolder() + "/labs")) {
-            const auto exercise = halab::lab::loadExercise(machine->host().disk(), lab.folder);
+        for (const auto& version : halab::test::sweptVersions()) {
+            const auto exercise =
+                loadExercise(machine->host().disk(), version.folder().toStdString(), {}, 0, version.part);
             if (std::ranges::any_of(exercise->steps, [](const auto& step) { return step.kind.isPrediction; }))
-                QTest::newRow(lab.id.c_str()) << QString::fromStdString(lab.folder);
+                QTest::newRow(version.rowName().constData()) << version;
         }
     }
 
     /// Every prediction question must get a reason for its actual outcome: an explanation text or a delay breakdown.
     void explainsOutcomeOfEachPrediction()
     {
-        QFETCH(const QString, lab);
-        CarelessStudent student(lab.toStdString(), 1, m_tally);
+        QFETCH(const halab::test::LabVersion, version);
+        CarelessStudent student(version, 1, m_tally);
         student.play(0);
         QVERIFY2(student.mismatchReport().empty(), student.mismatchReport().c_str());
         std::set<std::string> asked, explained;
@@ -230,8 +230,7 @@ private Q_SLOTS:
     /// The crash happens during the group wait, so the bar's segment is shorter than group_wait.
     void namesAWaitThatWasUnderWay()
     {
-        CarelessStudent student(
-            qEnvironmentVariable("HALAB_SOURCE_DIR").toStdString() + "/labs/three-ways-to-leave", 1, m_tally);
+        CarelessStudent student({.name = "three-ways-to-leave"}, 1, m_tally);
         student.play(0);
         const auto guide = student.guide();
         const auto step = std::ranges::find(guide.steps, "crash", &halab::lab::StepView::id);
@@ -245,7 +244,7 @@ private Q_SLOTS:
     {
         for (const auto& [category, count] : m_tally)
             qInfo("%6d %s", count, category.c_str());
-        if (QCoreApplication::arguments().size() > 2)
+        if (QCoreApplication::arguments().size() > 2 || !halab::test::isWholeSweep())
             return; // only selected rows were run
         for (const auto* category :
             {"card: count", "card: time", "card: cause", "card: wait", "guide: count", "guide: time", "guide: node",

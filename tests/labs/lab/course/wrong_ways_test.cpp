@@ -1,5 +1,4 @@
-// Tests that a student's mistake gets feedback specific to that mistake. Wrong answers come from the labs in labs/, and
-// wrong commands from a table in this file.
+// Tests that a student's mistake gets feedback specific to that mistake. rules/wrong_actions.h tries the wrong answers.
 
 #include "exercise/question.h"
 #include "lab/student.h"
@@ -10,7 +9,6 @@
 #include <sstream>
 
 using namespace std::chrono_literals;
-using halab::lab::ExerciseVerdict;
 using halab::lab::Session;
 namespace lt = halab::test::lab;
 
@@ -24,18 +22,6 @@ class MistakeFeedbackTest : public QObject {
         if (!session)
             qWarning("%s", session.error().toString().c_str());
         return session ? std::move(*session) : nullptr;
-    }
-
-    /// Returns true if `choice` is a correct answer, including one that is given as a {{variable}}.
-    static bool isCorrectChoice(Session& session, const halab::lab::Question& question, const std::string& choice)
-    {
-        return std::ranges::any_of(question.correctChoices, [&](const std::string& correct) {
-            const bool isVariable = correct.starts_with("{{");
-            return choice ==
-                (isVariable
-                        ? session.exercise().variable(correct.substr(2, correct.size() - 4), session.snapshot().seed)
-                        : correct);
-        });
     }
 
     /// Solves all steps before the index `step`. Returns false on timeout.
@@ -104,39 +90,22 @@ class MistakeFeedbackTest : public QObject {
     }
 
 private Q_SLOTS:
-    void givesFeedbackForEachWrongAnswer_data() { halab::test::addSweptLabRows(); }
-    /// Each wrong choice must fail its check and show its own feedback. Each lab must also have at least three distinct
-    /// messages for mistakes. These may be wrong-answer feedback, conditional check feedback, or reasons for losing a
-    /// challenge.
-    void givesFeedbackForEachWrongAnswer()
+    static void hasThreeMessagesForMistakes_data() { halab::test::addGuidedLabRows(); }
+    /// These may be wrong-answer feedback, conditional check feedback, or reasons for losing a challenge.
+    static void hasThreeMessagesForMistakes()
     {
-        QFETCH(QString, lab);
-        const auto session = openSession(lab.toStdString());
-        QVERIFY(session);
-        const auto& steps = session->exercise().steps;
+        QFETCH(const QString, lab);
+        const auto steps = halab::lab::loadExercise(halab::makeMachineHost()->host().disk(), lab.toStdString())->steps;
         std::set<std::string> messages;
-        const auto rules = steps.front().challenge.value_or(halab::lab::Challenge{});
-        for (const auto& entry : rules.lost)
+        for (const auto& entry : steps.front().challenge.value_or(halab::lab::Challenge{}).lost)
             messages.insert(entry.say);
-        for (int i = 0; i < int(steps.size()); ++i) {
-            for (const auto& check : steps[std::size_t(i)].checks) {
-                for (const auto& entry : check.feedback) {
+        for (const auto& step : steps) {
+            for (const auto& check : step.checks) {
+                for (const auto& entry : check.feedback)
                     if (entry.when)
                         messages.insert(entry.say);
-                }
-                const auto* question = check.predicate->question();
-                if (!question || question->wrongChoiceFeedback.empty())
-                    continue;
-                QVERIFY2(advanceToStepIndex(*session, i), lt::describe(*session).constData());
-                for (const auto& [choice, message] : question->wrongChoiceFeedback) {
-                    messages.insert(message);
-                    if (isCorrectChoice(*session, *question, choice))
-                        continue; // correct with this seed
-                    session->answer(question->id, choice);
-                    const auto* judge = session->runner().judge(check.id);
-                    QVERIFY2(judge->verdict() == ExerciseVerdict::Fail, (check.id + ": " + choice).c_str());
-                    QVERIFY2(judge->text().starts_with(message.substr(0, message.find("{{"))), judge->text().c_str());
-                }
+                if (const auto* question = check.predicate->question())
+                    messages.insert_range(std::views::values(question->wrongChoiceFeedback));
             }
         }
         QVERIFY2(messages.size() >= 3, "fewer than three wrong ways have a message of their own");

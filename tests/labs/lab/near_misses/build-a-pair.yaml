@@ -31,3 +31,11 @@
     - reload: {node: prometheus-1}
     - restart: {node: prometheus-2}
   not: [c3]
+- step: goal
+  name: the Alertmanagers gossip, but the files of Prometheus are unchanged
+  do:
+    - args.set: {node: alertmanager-2, args: {cluster.peer: "alertmanager-1:9094"}}
+    - restart: alertmanager-2
+    - play: {}
+  for: 40s
+  not: [clean, paired]

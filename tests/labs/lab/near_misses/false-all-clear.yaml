@@ -37,3 +37,9 @@
   for: 3s
   not: [c5]
   says: The alert of prometheus-2 was not firing all the time
+- step: goal
+  name: the server is only reloaded
+  do: [{reload: prometheus-1}, {play: {}}]
+  for: 50s
+  not: [steady]
+  says: no server sent it again in time

@@ -16,3 +16,9 @@
   do: [{stop: prometheus-2}, {wait: 9s}, {stop: alertmanager-1}, {stop: alertmanager-2}]
   for: 15s
   not: [c7]
+- step: goal
+  name: an Alertmanager is taken away
+  do: [{stop: alertmanager-1}, {play: {}}]
+  for: 20s
+  not: [unnoticed]
+  says: Which server noticed

@@ -56,3 +56,19 @@
     - reload: prometheus-1
   for: 15s
   not: [c4]
+- step: goal
+  name: only one server drops the label
+  do:
+    - config.set: {node: prometheus-1, file: /etc/prometheus/prometheus.yml, path: alerting.alert_relabel_configs, value: "[{action: labeldrop, regex: replica}]"}
+    - reload: prometheus-1
+    - play: {}
+  not: [single]
+  says: Compare the labels
+- step: goal
+  name: both servers get the same external label
+  do:
+    - config.set: {node: prometheus-2, file: /etc/prometheus/prometheus.yml, path: global.external_labels.replica, value: a}
+    - reload: prometheus-2
+    - play: {}
+  not: [apart]
+  says: remove it only from alerts

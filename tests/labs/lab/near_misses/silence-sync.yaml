@@ -160,3 +160,23 @@
     - silence.expire: {at: alertmanager-1, match: {alertname: "Instance.*"}}
   for: 8s
   ticks: [c5, c6]
+- step: goal
+  name: the silence covers every server
+  silence: too_wide
+  do: [{silence.create: {at: alertmanager-1, matchers: '{instance=~".+"}'}}, {play: {}}]
+  for: 10s
+  not: [loud]
+  says: also hides the alert about web-1
+- step: goal
+  name: the silence covers only one alert of the server
+  silence: too_narrow
+  do: [{silence.create: {at: alertmanager-1, matchers: '{alertname="InstanceDown", instance="db-1"}'}}, {play: {}}]
+  for: 10s
+  not: [quiet]
+  says: whatever the alert is called
+- step: goal
+  name: a regular expression names the server
+  silence: respelled
+  do: [{silence.create: {at: alertmanager-1, matchers: '{instance=~"db-1"}'}}, {play: {}}]
+  for: 10s
+  ticks: [quiet, loud]

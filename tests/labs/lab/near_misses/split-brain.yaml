@@ -32,3 +32,13 @@
   do: [{partition: {a: alertmanager-1, b: alertmanager-2}}]
   for: 10s
   not: [three]
+- step: goal
+  name: the link is cut in advance
+  do: [{partition: {a: alertmanager-1, b: alertmanager-2}}, {play: {}}]
+  for: 15s
+  not: [single]
+- step: goal
+  name: the webhook is taken away, so that nothing arrives
+  do: [{stop: webhook}, {play: {}}]
+  for: 15s
+  not: [single]

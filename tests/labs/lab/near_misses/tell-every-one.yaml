@@ -67,3 +67,9 @@
     - reload: prometheus-1
   for: 8s
   ticks: [c4]
+- step: goal
+  name: the file is changed without a reload
+  do: [{config.set: {node: prometheus-1, file: /etc/prometheus/prometheus.yml, source: prometheus-with-list.yml}}, {play: {}}]
+  for: 25s
+  not: [both, in-time]
+  says: has not read it yet

@@ -76,3 +76,15 @@
   for: 5s
   not: [z2]
   says: You are too late
+- step: goal
+  name: the flag is changed on the server that crashes
+  do: [{args.set: {node: alertmanager-1, args: {cluster.peer-timeout: 1s}}}, {restart: alertmanager-1}, {play: {}}]
+  for: 25s
+  not: [sooner]
+  says: still waits too long
+- step: goal
+  name: the flag is changed without a restart
+  do: [{args.set: {node: alertmanager-2, args: {cluster.peer-timeout: 1s}}}, {play: {}}]
+  for: 25s
+  not: [sooner]
+  says: needs a restart

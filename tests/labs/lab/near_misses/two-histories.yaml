@@ -59,3 +59,14 @@
   do: [{stop: app}, {wait: 10s}, {answer: {id: drawn, value: one}}]
   for: 1s
   ticks: [c6]
+- step: goal
+  name: one server is restarted twice
+  do: [{restart: prometheus-1}, {wait: 9s}, {restart: prometheus-1}]
+  for: 15s
+  not: [updated]
+- step: goal
+  name: both servers are restarted at once
+  do: [{restart: prometheus-1}, {restart: prometheus-2}]
+  for: 15s
+  not: [updated]
+  says: neither server scraped

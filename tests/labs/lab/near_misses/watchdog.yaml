@@ -66,3 +66,9 @@
   do: [{start: alertmanager-2}]
   for: 15s
   not: [gap]
+- step: goal
+  name: only one Alertmanager is taken away
+  do: [{stop: alertmanager-1}, {play: {}}]
+  for: 20s
+  not: [mute]
+  says: can send them alone

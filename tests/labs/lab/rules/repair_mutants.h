@@ -1,19 +1,17 @@
+#pragma once
+
 // Mutation test for repair steps: a student performs the step's solution with one flaw that defeats its goal, and the
-// step must not pass. Every step loses its reloads, and `flaws` adds wrong operators, extreme durations and wider
+// step must not pass. Every step loses its reloads, and the table adds wrong operators, extreme durations and wider
 // policies. HALAB_SEED selects the node that is not reloaded and the variant of each flaw.
 
 #include "cluster/nodes/faults.h"
-#include "lab/solved_labs.h"
 #include "lab/student_script.h"
 #include "support/forked.h"
-#include "support/registry.h"
 
 #include <QRegularExpression>
-#include <QTest>
 
-namespace {
+namespace halab::test::lab {
 
-namespace lt = halab::test::lab;
 using halab::lab::Action;
 
 /// Replaces `pattern` in the files and flag values that a solution writes.
@@ -23,7 +21,11 @@ struct SolutionFlaw {
     QStringList variants;
 };
 
-const std::vector<SolutionFlaw> flaws{
+inline const std::vector<SolutionFlaw> solutionFlaws{
+    {"three-ways-to-leave/goal", "^1s$", {"0s", "24h"}},
+    {"tell-every-one/goal", "alertmanager-2:9093", {"alertmanager-2:9094", "alertmanager-1:9093"}},
+    {"one-label-too-many/goal", "regex: replica", {"regex: replica|instance", "regex: replicas"}},
+    {"build-a-pair/goal", "for: 5m", {"for: 30d", "for: 2h"}},
     {"tell-every-one/repair", "alertmanager-2:9093", {"alertmanager-2:9094", "alertmanager-1:9093"}},
     {"tell-every-one/repair", "alerting:", {"alerting:\n  alert_relabel_configs: [{action: drop}]"}},
     {"one-label-too-many/repair", "labeldrop", {"labelkeep", "keep", "drop"}},
@@ -70,12 +72,12 @@ const std::vector<SolutionFlaw> flaws{
 };
 
 /// Returns false if `pattern` does not occur in the solution.
-bool plantFlaw(
+inline bool plantFlaw(
     std::vector<Action>& solution, const char* pattern, const QString& variant, const halab::lab::Session& run)
 {
     bool isPlanted = false;
     const auto mutate = [&](std::string& text) {
-        const auto resolved = text.starts_with("{{") ? lt::resolveReference(run, text) : text;
+        const auto resolved = text.starts_with("{{") ? resolveReference(run, text) : text;
         text = QString::fromStdString(resolved).replace(QRegularExpression(pattern), variant).toStdString();
         isPlanted = isPlanted || text != resolved;
     };
@@ -87,68 +89,50 @@ bool plantFlaw(
     return isPlanted;
 }
 
-void verifyMutantFails(halab::lab::Session& run, std::vector<Action> solution, const std::string& name)
+inline void verifyMutantFails(halab::lab::Session& run, std::vector<Action> solution, const std::string& name)
 {
     using namespace std::chrono_literals;
     std::erase_if(solution, [](const Action& action) { return action.kind == Action::Kind::RunUntil; });
     const int step = run.runner().currentStep();
-    (void)lt::performAsStudent(run, solution); // a node may reject the flaw
+    (void)performAsStudent(run, solution); // a node may reject the flaw
     QVERIFY2(!run.world().runUntil([&] { return run.runner().currentStep() != step; }, 90s), name.c_str());
 }
 
-} // namespace
-
-class RepairMutantsTest : public QObject {
-    Q_OBJECT
-
-private Q_SLOTS:
-    void flawedSolutionsDoNotPass_data() { lt::addSweptLabAndTimingRows(); }
-
-    void flawedSolutionsDoNotPass()
-    {
-        QFETCH(QString, lab);
-        const auto run = lt::openSimulated(lab, "classroom");
-        QVERIFY(run);
-        const auto seed = qEnvironmentVariable("HALAB_SEED", "1").toULongLong();
-        halab::Random random(seed);
-        for (const auto& step : run->exercise().steps) {
-            if (!step.kind.judgesEdits && !step.challenge)
-                continue;
-            QVERIFY(lt::advanceToStep(*run, step.id));
-            const auto id = run->exercise().id + "/" + step.id;
-            const auto verify = [&](const std::vector<Action>& solution, const std::string& flaw) {
-                halab::test::verifyInFork(
-                    [&] { verifyMutantFails(*run, solution, id + ", seed " + std::to_string(seed) + ": " + flaw); });
-            };
-            for (const auto& flaw : flaws) {
-                if (id != flaw.step)
-                    continue;
-                auto solution = step.solve;
-                const auto& variant = flaw.variants.at(qsizetype(random.below(flaw.variants.size())));
-                QVERIFY2(plantFlaw(solution, flaw.pattern, variant, *run), flaw.pattern);
-                verify(solution, variant.toStdString());
-            }
-            std::vector<std::string> edited;
-            for (const auto& action : step.solve) {
-                const auto applies = [&](const auto& condition) {
-                    return lt::resolveReference(*run, condition.first) == condition.second;
-                };
-                if (halab::lab::changesConfiguration(action.command) && std::ranges::all_of(action.when, applies))
-                    edited.push_back(action.command.node);
-            }
-            if (edited.empty())
-                continue;
-            const auto runsTrials = [](const auto& check) { return check.predicate->requiredDrill() != nullptr; };
-            QVERIFY2(step.challenge || std::ranges::any_of(step.checks, runsTrials), (id + " has no trials").c_str());
-            const auto& node = edited[random.below(edited.size())];
-            auto solution = step.solve;
-            std::erase_if(solution, [&](const Action& action) {
-                return action.command.node == node && !halab::lab::changesConfiguration(action.command);
-            });
-            verify(solution, node + " does not load its changes");
-        }
+inline void verifyRepairMutants(StudentRun& run, Random& random)
+{
+    const auto& step = run.stepSpec();
+    if (!step.kind.judgesEdits && !step.challenge)
+        return;
+    const auto id = run->exercise().id + "/" + step.id;
+    const auto verify = [&](const std::vector<Action>& solution, const std::string& flaw) {
+        verifyInFork([&] { verifyMutantFails(*run, solution, id + ": " + flaw); });
+    };
+    for (const auto& flaw : solutionFlaws) {
+        if (id != flaw.step)
+            continue;
+        auto solution = step.solve;
+        const auto& variant = flaw.variants.at(qsizetype(random.below(flaw.variants.size())));
+        QVERIFY2(plantFlaw(solution, flaw.pattern, variant, *run), flaw.pattern);
+        verify(solution, variant.toStdString());
     }
-};
+    std::vector<std::string> edited;
+    for (const auto& action : step.solve) {
+        const auto applies = [&](const auto& condition) {
+            return resolveReference(*run, condition.first) == condition.second;
+        };
+        if (halab::lab::changesConfiguration(action.command) && std::ranges::all_of(action.when, applies))
+            edited.push_back(action.command.node);
+    }
+    if (edited.empty())
+        return;
+    const auto runsTrials = [](const auto& check) { return check.predicate->requiredDrill() != nullptr; };
+    QVERIFY2(step.challenge || std::ranges::any_of(step.checks, runsTrials), (id + " has no trials").c_str());
+    const auto& node = edited[random.below(edited.size())];
+    auto solution = step.solve;
+    std::erase_if(solution, [&](const Action& action) {
+        return action.command.node == node && !halab::lab::changesConfiguration(action.command);
+    });
+    verify(solution, node + " does not load its changes");
+}
 
-HALAB_TEST(RepairMutantsTest, "repair_mutants")
-#include "repair_mutants_test.moc"
+} // namespace halab::test::lab
