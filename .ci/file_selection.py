@@ -11,7 +11,10 @@ import re
 import subprocess
 from collections import defaultdict
 from collections.abc import Iterator
+from functools import cache
 from pathlib import Path
+
+import marker
 
 FIRST_RELEASE = "351ba91"
 LAST_FLAT_RELEASE = "7a72ff17"  # the last one before the modules moved into the parts
@@ -52,7 +55,7 @@ def new_files() -> list[str]:
 
 def changed_files(commit: str | None) -> set[str]:
     """Returns the files that differ from `commit`, by default the one in .ci/last_full_lint. A move is no change."""
-    commit = commit or (ROOT / ".ci/last_full_lint").read_text().strip()
+    commit = commit or marker.read()
     return set(git("diff", "--name-only", "-M100%", "-l0", "--diff-filter=r", commit, "--") + untracked_files())
 
 
@@ -66,10 +69,15 @@ def include_edges() -> Iterator[tuple[str, str]]:
                 yield name, os.path.normpath(os.path.join(folder, header))
 
 
-def reachable(names: set[str], edges: Iterator[tuple[str, str]]) -> set[str]:
+@cache
+def include_graph(*, is_reversed: bool) -> defaultdict[str, set[str]]:
     successors: defaultdict[str, set[str]] = defaultdict(set)
-    for source, target in edges:
-        successors[source].add(target)
+    for name, header in include_edges():
+        successors[header if is_reversed else name].add(name if is_reversed else header)
+    return successors
+
+
+def reachable(names: set[str], successors: defaultdict[str, set[str]]) -> set[str]:
     found, pending = set(names), list(names)
     while pending:
         added = successors[pending.pop()] - found
@@ -80,12 +88,12 @@ def reachable(names: set[str], edges: Iterator[tuple[str, str]]) -> set[str]:
 
 def with_includers(names: set[str]) -> set[str]:
     """Returns the given files and all files that include one of them, directly or through other headers."""
-    return reachable(names, ((header, name) for name, header in include_edges()))
+    return reachable(names, include_graph(is_reversed=True))
 
 
 def with_included(names: set[str]) -> set[str]:
     """Returns the given files and all headers that they include, directly or through other headers."""
-    return reachable(names, include_edges())
+    return reachable(names, include_graph(is_reversed=False))
 
 
 def find_unexplained(skipped: set[str]) -> list[str]:

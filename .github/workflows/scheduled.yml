@@ -14,19 +14,20 @@ jobs:
       fail-fast: false
       matrix:
         include:
-          - {name: sanitizers, command: "./test.sh --preset=asan --thorough -L 'quick|extended'"}
+          # Two tests limit the processor time, which the sanitizers multiply.
+          - {name: sanitizers, command: "./test.sh --preset=asan -L 'quick|slow' -E 'app.(expression_heavy|large_answers)'"}
           - {name: fuzzing, command: tests/fuzz/run.sh 120}
           - {name: thorough, command: .ci/run --thorough}
-          # The released programs are compiled by GCC, and all other tests by Clang. CI=false allows warnings.
-          - {name: release-build, command: "CI=false ./test.sh --preset=release --thorough -L 'quick|extended'"}
-          - {name: install-build, command: "./test.sh --preset=install --thorough -L 'quick|extended'"}
+          # The released programs are compiled by GCC, whose optimiser finds further warnings.
+          - {name: release-build, command: "./test.sh --preset=release -L 'quick|slow'"}
+          - {name: install-build, command: "./test.sh --preset=install -L 'quick|slow'"}
     runs-on: ubuntu-24.04
     timeout-minutes: 180
     container:
       image: debian:12
       options: --privileged
     env:
-      HALAB_EXPECTED_SKIPS: '^$' # these tests must not skip anything on a new system
+      HALAB_EXPECTED_SKIPS: '^no (vectors|schemas|chart)' # these are not part of the project
     steps:
       - name: Install git
         run: apt-get update -qq && apt-get install -y -qq git ca-certificates && git config --system safe.directory '*'

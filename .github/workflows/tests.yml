@@ -13,7 +13,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        stage: [format, lint, compile, native, web, oracle]
+        stage: [format, lint, compile, native, gcc, web, oracle]
     runs-on: ubuntu-24.04
     timeout-minutes: 120 # with empty caches, the web stage compiles Qt for WebAssembly
     container:

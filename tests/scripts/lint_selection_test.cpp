@@ -23,6 +23,8 @@ private Q_SLOTS:
         row("git mv engine/core engine/labs; commit; seq 99 >engine/labs/base/old.h",
             "app/user.cpp engine/labs/base/middle.h");
         row("echo >app/untracked.cpp", "app/untracked.cpp");
+        for (const char* edit : {"git rev-parse HEAD >.ci/last_full_lint", "sed -i s/^./x/ .ci/last_full_lint"})
+            row(edit, ".ci/last_full_lint was edited by hand. Restore it, and run `.ci/run mark`.");
         row("echo '# more' >>.clang-tidy", "app/other.cpp app/user.cpp engine/core/base/middle.h");
     }
     static void selectsChangedFilesAndTheirUsers()
@@ -32,11 +34,12 @@ private Q_SLOTS:
         QFETCH(const QString, change);
         const auto result = halab::test::runBash(QStringLiteral(R"sh(
             commit() { git add -A && git -c user.name=test -c user.email=test@example.org commit -qm test; }
-            git init -q 2>/dev/null; mkdir -p .ci app engine/core/base; cp "$SOURCES/.ci/file_selection.py" .ci
+            git init -q 2>/dev/null; mkdir -p .ci app engine/core/base; cp "$SOURCES"/.ci/*.py .ci
             echo 'int old();' >engine/core/base/old.h; echo '#include "base/old.h"' >engine/old.cpp; touch .clang-tidy
             echo .ci >.gitignore; commit; first=$(git rev-parse HEAD)
             echo '#include "old.h"' >engine/core/base/middle.h; echo '#include "base/middle.h"' >app/user.cpp
-            echo 'int other();' >app/other.cpp; commit; git rev-parse HEAD >.ci/last_full_lint
+            echo 'int other();' >app/other.cpp; commit
+            (cd .ci; python3 -c "import marker; marker.write('$(git rev-parse HEAD)')")
             %1
             cd .ci; python3 -c "import argparse, file_selection as s; s.FIRST_RELEASE = s.LAST_FLAT_RELEASE = '$first'
 print(*sorted(s.select_files(argparse.Namespace(all=False, commit=None), follow_includes=True)))")sh")
@@ -49,7 +52,7 @@ print(*sorted(s.select_files(argparse.Namespace(all=False, commit=None), follow_
         if (halab::test::findInstalledProgram("python3").isEmpty())
             QSKIP("python3 is not installed");
         const auto result = halab::test::runBash(R"sh(
-            mkdir .ci; cd .ci; cp "$SOURCES/.ci/file_selection.py" .
+            mkdir .ci; cd .ci; cp "$SOURCES"/.ci/*.py .
             printf '%s\n' '# comment' '*.md *.gone => documents' '*.awk' >unlinted.txt
             python3 -c "import file_selection as s
 print(*s.find_unexplained({'docs/a.md', 'b.awk', 'web/c.mjs'}), sep='\n')" | sed 's/\. Fix.*//')sh");
