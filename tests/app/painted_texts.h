@@ -18,8 +18,8 @@
 #include <QTextDocumentFragment>
 
 #include <algorithm>
-#include <utility>
 #include <ranges>
+#include <utility>
 
 namespace halab::test {
 

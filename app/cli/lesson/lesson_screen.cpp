@@ -17,8 +17,8 @@
 
 #include <algorithm>
 #include <iterator>
-#include <utility>
 #include <ranges>
+#include <utility>
 
 namespace halab::app {
 

@@ -17,10 +17,10 @@
 #include <algorithm>
 #include <chrono>
 #include <map>
+#include <ranges>
 #include <set>
 #include <tuple>
 #include <utility>
-#include <ranges>
 
 namespace halab::explain {
 

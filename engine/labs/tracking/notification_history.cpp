@@ -211,7 +211,8 @@ void NotificationHistory::onGroupEvent(const Event& event)
         return;
     // Without send_resolved, the next outage brings the same notification again. That is no duplicate.
     for (auto& [receiver, entries] : m_entries) {
-        const auto newest = std::ranges::find_if(std::views::reverse(entries), [&](const Entry& entry) { return entry.groupHash == key.second; });
+        const auto newest = std::ranges::find_if(
+            std::views::reverse(entries), [&](const Entry& entry) { return entry.groupHash == key.second; });
         if (newest != entries.rend())
             newest->hasEnded = !newest->notification.saysResolved;
     }

@@ -187,7 +187,8 @@ const Traits& releaseFor(std::string_view like)
 
 const Traits& newestVerifiedRelease()
 {
-    return *std::ranges::find_if(std::views::reverse(allReleases), [](const Traits& release) { return release.isVerified; });
+    return *std::ranges::find_if(
+        std::views::reverse(allReleases), [](const Traits& release) { return release.isVerified; });
 }
 
 bool isFutureReleaseNumber(int number) { return number > newestRelease().minor; }

@@ -14,10 +14,10 @@
 #include <chrono>
 #include <cmath>
 #include <functional>
+#include <ranges>
 #include <set>
 #include <string>
 #include <vector>
-#include <ranges>
 
 namespace halab::test {
 

@@ -9,10 +9,10 @@
 
 #include <algorithm>
 #include <functional>
+#include <ranges>
 #include <set>
 #include <string>
 #include <vector>
-#include <ranges>
 
 namespace halab::test::lab {
 

@@ -10,8 +10,8 @@
 #include <QScrollBar>
 
 #include <algorithm>
-#include <utility>
 #include <ranges>
+#include <utility>
 
 namespace halab::app {
 

@@ -5,8 +5,8 @@
 #include "gui/teach/present/presenter.h"
 
 #include <algorithm>
-#include <utility>
 #include <ranges>
+#include <utility>
 
 namespace halab::app {
 

@@ -11,8 +11,8 @@
 #include <algorithm>
 #include <map>
 #include <optional>
-#include <utility>
 #include <ranges>
+#include <utility>
 
 namespace halab::app {
 

@@ -14,8 +14,8 @@
 #include <array>
 #include <chrono>
 #include <iterator>
-#include <string_view>
 #include <ranges>
+#include <string_view>
 
 namespace halab::explain {
 

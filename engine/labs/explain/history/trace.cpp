@@ -9,11 +9,11 @@
 #include <algorithm>
 #include <array>
 #include <map>
+#include <ranges>
 #include <set>
 #include <string_view>
 #include <tuple>
 #include <utility>
-#include <ranges>
 
 namespace halab::explain {
 

@@ -3,8 +3,8 @@
 #include "cluster/nodes/faults.h"
 
 #include <algorithm>
-#include <utility>
 #include <ranges>
+#include <utility>
 
 namespace halab::lab::journal {
 

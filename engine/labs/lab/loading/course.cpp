@@ -7,8 +7,8 @@
 #include "lab/loading/course_index.h"
 
 #include <algorithm>
-#include <set>
 #include <ranges>
+#include <set>
 
 namespace halab::lab {
 
