@@ -17,7 +17,7 @@ function(halab_fuzz name)
         target_link_libraries(fuzz_${name} PRIVATE fuzz_replay)
         add_dependencies(test_fuzz fuzz_${name})
         add_test(NAME fuzz.${name} COMMAND fuzz_${name} ${CMAKE_CURRENT_SOURCE_DIR}/seeds/${name})
-        set_tests_properties(fuzz.${name} PROPERTIES TIMEOUT 900 LABELS "fuzz;extended")
+        set_tests_properties(fuzz.${name} PROPERTIES TIMEOUT 900 LABELS "fuzz;slow")
     endif()
 endfunction()
 
