@@ -56,6 +56,28 @@ class MainPathWindowTest : public QObject {
             lab.picture(name);
     }
 
+    static void leaveFinishedSteps(test::Student& student)
+    {
+        while (auto* next = student.find("nextStep"))
+            student.click(next);
+    }
+
+    /// Pauses the lab with its current step in the guide. Time alone may finish a step before the pause begins.
+    static bool pauseAtCurrentStep(test::Student& student)
+    {
+        auto& controller = student.window().controller();
+        do {
+            controller.setPaused(false);
+            leaveFinishedSteps(student);
+            if (!student.hurryUntil([&] { return student.snapshot()->guide.mode == lab::LabMode::Student; }))
+                return false;
+            student.rest();
+            controller.setPaused(true);
+            student.rest();
+        } while (student.find("nextStep"));
+        return true;
+    }
+
     static HeldPicture captureHeldPicture(test::LabWindow& lab)
     {
         const auto& view = *lab.page().topology();
@@ -110,9 +132,9 @@ private Q_SLOTS:
     static void showsEveryStep()
     {
         QFETCH(const test::LabVersion, version);
-        const auto exercise = lab::loadExercise(
-            makeMachineHost()->host().disk(), version.folder().toStdString(), "classroom", 0, version.part)
-                                  .value();
+        const auto folder = version.folder().toStdString();
+        const auto exercise =
+            loadExercise(makeMachineHost()->host().disk(), folder, "classroom", 0, version.part).value();
         // A browser leaves 650 pixels of 768, and 600 of 720.
         const QSize laptop{1366, 768};
         auto sizes = test::isWholeSweep() ? QList<QSize>{{1366, 650}, {1280, 720}} : QList<QSize>();
@@ -125,10 +147,7 @@ private Q_SLOTS:
         QStringList problems;
         std::map<int, HeldPicture> heldPictures; // by step
         while (student.snapshot()->guide.currentStep >= 0 && !QTest::currentTestFailed()) {
-            QVERIFY(student.hurryUntil([&] { return student.snapshot()->guide.mode == lab::LabMode::Student; }));
-            student.rest();
-            controller.setPaused(true);
-            student.rest();
+            QVERIFY2(pauseAtCurrentStep(student), student.story());
             const auto snapshot = student.snapshot();
             if (snapshot->guide.currentStep < 0) // time alone has finished the last step
                 break;
@@ -150,8 +169,7 @@ private Q_SLOTS:
                 heldPictures[int(index)] = captureHeldPicture(lab);
                 saveIfAsked(lab, "moment-" + stepTag);
             }
-            while (auto* next = student.find("nextStep"))
-                student.click(next);
+            leaveFinishedSteps(student);
         }
         problems.removeDuplicates();
         QVERIFY2(problems.isEmpty(), qPrintable('\n' + problems.join('\n')));
