@@ -1,6 +1,7 @@
 #include "explain/diagnoses/logged_problems.h"
 
 #include "base/gotext.h"
+#include "base/human_duration.h"
 #include "base/i18n.h"
 #include "explain/diagnoses/attempts.h"
 #include "explain/diagnoses/diagnoses.h"
