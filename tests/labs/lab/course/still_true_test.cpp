@@ -5,6 +5,7 @@
 #include "lab/solved_labs.h"
 #include "lab/student.h"
 #include "support/registry.h"
+#include "support/sweep.h"
 
 using namespace std::chrono_literals;
 namespace lt = halab::test::lab;
